@@ -12,8 +12,10 @@ import { informed, limit, phases } from '../harness/run/generator/order.ts';
 import { mix } from '../harness/run/generator/parallel.ts';
 import { repeat } from '../harness/run/generator/sources.ts';
 import { reserve } from '../harness/run/generator/threads.ts';
+import { withDeletedKeys } from './deleted-keys.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { readsOnEachNode } from './final-reads.ts';
+import { readingDeletedKeys } from './read-deleted-keys.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 import { withWitnessKey, witnessKey } from './released/witness-key.ts';
@@ -89,14 +91,23 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
       ...read,
       key,
     }));
+  const hasDeletes = !mayLag && size.hasDeletes === true;
+  const additions = [
+    ...(addsKeys ? [withAddedKeys] : []),
+    ...(hasDeletes ? [withDeletedKeys(size.values, stream.fork('deletes'))] : []),
+  ];
   return {
-    generator: addsKeys ? withAddedKeys(generator) : generator,
+    generator: pipe(generator, ...additions),
     canAddKeys,
+    canDelete: !mayLag,
     hasSingleValues: true,
     finalGenerator,
     finalReadsOf,
     readOf: (key) => ({ ...read, key }),
-    ...(hasWriteOnceKeys && !waits && { readBack: readingBack(false) }),
+    readBacks: [
+      ...(hasWriteOnceKeys && !waits ? [readingBack(false)] : []),
+      ...(hasDeletes ? [readingDeletedKeys(Math.min(nodes, concurrency))] : []),
+    ],
     ...(waits && readsOnEachNode(size, { firstRound, writes: ['write', 'cas'], readsOf })),
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],

@@ -23,6 +23,8 @@ import { defaultWritesPerKey, transactions } from './transactions.ts';
 export interface WorkloadSize extends api.WorkloadSize {
   /** With `hasWitnessKey`: a single key is written once. */
   readonly addsOnlyOneKey?: boolean;
+  /** Some registers are deleted, if the workload can check that. */
+  readonly hasDeletes?: boolean;
   /** Present where waiting costs only the nodes' system calls. */
   readonly idleWait?: { readonly systemCalls: () => number; readonly finalTimeoutMs: number };
 }

@@ -22,7 +22,7 @@ const otherWrites = 2;
 /** The pause grows by this with each acknowledged key, so that a minute has about 250 of them to read, and an hour 1,900. */
 const pauseGrowthMs = 2;
 /** A client whose reads fail this often in a row leaves the rest to the others, since followers in some stores refuse all reads. */
-const maxFailures = 4;
+export const maxFailures = 4;
 /** Each missing key takes up to a second, and a store that has lost everything has hundreds. */
 const maxMissing = 10;
 

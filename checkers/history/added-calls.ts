@@ -5,7 +5,7 @@ import type { History } from './history.ts';
 /** The member of `ext`, and so of the line in `history.jsonl`. */
 export const addedField = 'faultline/added';
 
-export type AddedMark = 'lap' | 'failover' | 'write-once' | 'final';
+export type AddedMark = 'lap' | 'failover' | 'write-once' | 'deletes' | 'final';
 
 /** Undefined for a call of the test's own, and in a history without marks. */
 export function addedMarkOf(history: History, invocation: number): AddedMark | undefined {

@@ -4,6 +4,7 @@ import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import type { TestPlan } from '../run/test-plan.ts';
+import { withRecordedDeletes } from './additions/recorded-deletes.ts';
 import { withVersion } from './additions/recorded-version.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
@@ -51,7 +52,11 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     recorded === undefined
       ? placed
       : withVersion(
-          withRecordedStart(placed, recorded.recording),
+          withRecordedDeletes(
+            withRecordedStart(placed, recorded.recording),
+            recorded.recording,
+            system.system,
+          ),
           recorded.recording.writtenFor,
           system.system,
         );

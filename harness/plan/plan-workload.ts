@@ -51,5 +51,13 @@ export function workloadOf(
   const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
   const { systemCalls } = environment;
   const idleWait = systemCalls && { idleWait: { systemCalls, finalTimeoutMs } };
-  return entry.make({ ...sizes, ...idleWait, opsPerKey: perKey, skipCalls, ...(calls && { calls }) });
+  const hasDeletes = system.deletesRegisters === true && asks('deletes');
+  return entry.make({
+    ...sizes,
+    ...idleWait,
+    hasDeletes,
+    opsPerKey: perKey,
+    skipCalls,
+    ...(calls && { calls }),
+  });
 }

@@ -9,6 +9,7 @@ export type AdditionName =
   | 'growing-intervals'
   | 'quiet-waits'
   | 'write-once-keys'
+  | 'deletes'
   | 'witness-key'
   | 'recovery-wait'
   | 'replica-wait'

@@ -7,6 +7,8 @@ import type { OpGenerator, Wrapper } from './generator/generator.ts';
 export interface Workload extends api.Workload {
   /** With `hasWitnessKey`, it adds keys that are written once. */
   readonly canAddKeys?: boolean;
+  /** With `hasDeletes`, it deletes keys. */
+  readonly canDelete?: boolean;
   /** Its registers never hold a list or an object. */
   readonly hasSingleValues?: true;
   /** The calls of a second closing lap, which follows `recheck`. It gets all earlier events. */
@@ -17,8 +19,8 @@ export interface Workload extends api.Workload {
   readonly readOf?: (key: string) => Call;
   /** The reads that show what has become of a key, for a run that stops at a missed write. */
   readonly finalReadsOf?: (key: string) => OpGenerator;
-  /** Further reads after the final phase, at the rate of the test and for up to the final timeout. They get all earlier events. */
-  readonly readBack?: OpGenerator;
+  /** Rounds of reads after the final phase, each at the rate of the test and for up to the final timeout. They get all earlier events. */
+  readonly readBacks?: readonly OpGenerator[];
   /** Ends the final phase, and `recheck`. Default: a fixed time limit. */
   readonly finalTimeLimit?: (timeoutMs: () => number, onTimeout: OpGenerator) => Wrapper;
 }

@@ -11,7 +11,7 @@ import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { withoutStack } from '../../../harness/core/without-stack.ts';
 import { failedOutcome, failure } from '../../built-in/client/exchange.ts';
 import { failureOf } from '../actions/thrown-errors.ts';
-import type { Store, StoreFunction, StoreNode } from '../adapter.ts';
+import type { Store, StoreNode } from '../adapter.ts';
 import { placeOfCall } from '../label-calls.ts';
 import { describeUserBug } from '../startup/until-done.ts';
 import {
@@ -32,6 +32,7 @@ import { ClientProcess } from './client-process.ts';
 import type { StoreOutcome } from './follow-leader.ts';
 import { withFreshSignal } from './fresh-signal.ts';
 import { kvOutcome, kvReads } from './kv-functions.ts';
+import { deleteOf, deleteOutcome } from './register-delete.ts';
 import { callsOf } from './store-calls.ts';
 import { WatchStream } from './watch-stream.ts';
 
@@ -71,7 +72,13 @@ export async function openStoreClient<Connection>(
     if (does === undefined) return failure(call, 'bad-request', `${store.name} does not support ${call.f}`);
     if (call.f === 'write') written.add(kindOf(call.value));
     try {
-      const outcome = await invokeStore(does, connection, call, object, signals.next(late));
+      const { f, key = '', value } = call;
+      const answer: unknown = await does(connection, { f, key, value }, signals.next(late));
+      refuseNoAnswer(answer, f);
+      const isRegisterDelete = f === 'delete' && object === 'register' && deleteOf(store);
+      const outcome = await (isRegisterDelete
+        ? deleteOutcome(answer)
+        : outcomeOfAnswer(answer, call, object));
       if (outcome.type === 'ok' && outcome.value !== undefined)
         refuseOtherKind(outcome.value, object, call.f, written);
       errorsInARow = 0;
@@ -141,16 +148,8 @@ async function openConnection<Connection>(
   return at as Connection;
 }
 
-async function invokeStore<Connection>(
-  does: StoreFunction<Connection>,
-  connection: Connection,
-  call: Call,
-  object: string,
-  signal: AbortSignal,
-): Promise<Outcome> {
-  const { f, key = '', value } = call;
-  const answer: unknown = await does(connection, { f, key, value }, signal);
-  refuseNoAnswer(answer, f);
+async function outcomeOfAnswer(answer: unknown, call: Call, object: string): Promise<Outcome> {
+  const { f, value } = call;
   if (object === 'kv') return kvOutcome(call, answer);
   if (f === 'cas') {
     if (answer === true) return { type: 'ok' };

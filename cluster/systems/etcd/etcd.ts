@@ -131,6 +131,9 @@ const registerCalls = (serializable: boolean) => ({
     const change = { requestPut: { key: base64(key), value: encoded(to) } };
     return (await transact(url, [isFrom], [change], signal)).succeeded === true;
   },
+  async delete({ url }: StoreNode, { key }: StoreCall, signal: AbortSignal) {
+    await ask(url, 'kv/deleterange', { key: base64(key) }, signal);
+  },
 });
 
 /** Each element is a key below the key of the set, so that one range reads all at one revision. */
@@ -361,4 +364,7 @@ function valueOf({ value }: Entry): unknown {
   return JSON.parse(decoded(value));
 }
 
-export default { faultline: '0.8', ...etcd(), raft: true } satisfies Store;
+/** By default a request may have 1.5 MiB, and a cas holds two values. */
+export const maxValueBytes = 700_000;
+
+export default { faultline: '0.8', ...etcd(), raft: true, delete: true, maxValueBytes } satisfies Store;

@@ -14,6 +14,7 @@ import { aimedAtRoles } from '../../plan/faults/fault-roles.ts';
 import { findingFormat, type KeptFinding } from '../../plan/faults/saved-finding.ts';
 import { recordedUntil } from '../../plan/faults/shorter-recording.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
+import { adds } from '../../run/additions.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { namesWrongResult } from '../../run/verdict/signatures.ts';
 import {
@@ -56,6 +57,7 @@ export function findingOfRun(
     faults: [...faults],
     ...(run.plan.durableStart && { durableStart: true }),
     ...(writtenFor && { writtenFor }),
+    ...(adds(run.plan, 'deletes') && { hasDeletes: true }),
     lengthMs: Math.round(lengthMs),
     calls: calls.map(({ atMs, tookMs, ...call }) => ({
       atMs: Math.round(atMs),

@@ -11,6 +11,7 @@ import {
   nemesisValues,
   type RecordedOperation,
 } from '../../plan/faults/fault-recording.ts';
+import { adds } from '../../run/additions.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { recordedCalls } from '../fuzz/register/shrink/recorded-scenario.ts';
 
@@ -77,6 +78,7 @@ export function scriptOfRun(
     nodes,
     faults: nemesisValues(plan),
     ...(plan.durableStart && { durableStart: true }),
+    ...(adds(plan, 'deletes') && { hasDeletes: true }),
     seed,
     lengthMs: healMs,
     calls: [...calls, ...heals],

@@ -1,6 +1,6 @@
 // Decides what Faultline adds to the test that its user wrote. No other code compares versions for that. Pure.
 //
-// Anything that changes a test's calls, keys or length needs a row with a new version, since it could break a correct store that was
+// Anything that changes a test's calls, keys or length needs a row with a new version or field, since it could break a correct store that was
 // sized for the test. A check that only reads the record needs none.
 
 import { actions } from '../../../checkers/actions/steps.ts';
@@ -72,6 +72,12 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
     about: 'registers that are written once throughout the run, and read at its end',
     since: '0.7',
     needs: ({ workload }) => workload.canAddKeys === true,
+  },
+  deletes: {
+    about: 'registers that are written and deleted, and then read for the rest of the run',
+    // The adapter's field asks for them, whatever the version.
+    since: '0.6',
+    needs: ({ system, workload }) => system.deletesRegisters === true && workload.canDelete === true,
   },
   'recovery-wait': {
     about: 'a wait for every node to come back after the last heal',

@@ -2,7 +2,7 @@
 
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
-import type { TestVersion } from '../../run/additions.ts';
+import { adds, type TestVersion } from '../../run/additions.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readSavedPlan } from '../../run/run-directory/read-run.ts';
 import { versionOfRun } from '../additions/recorded-version.ts';
@@ -19,6 +19,7 @@ export interface TestOfRun {
   /** What `rememberStart` was given when the test ran. */
   readonly identity: readonly string[];
   readonly writtenFor?: TestVersion | undefined;
+  readonly hasDeletes?: true;
 }
 
 /** Identifies a test regardless of its seed. */
@@ -41,6 +42,7 @@ export function testOfRun(
         config: withRecordedStop(withRecordedStart(config, recorded), plan),
         identity: identityOf(config),
         writtenFor: versionOfRun(plan),
+        ...(adds(plan, 'deletes') && { hasDeletes: true }),
       };
     }
     const { config, identity } = testOfCommand(argv);

@@ -8,7 +8,7 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { defined } from '../../core/defined.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import type { TestVersion } from '../../run/additions.ts';
+import { adds, type TestVersion } from '../../run/additions.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { type OpGenerator, pipe } from '../../run/generator/generator.ts';
 import { phases } from '../../run/generator/order.ts';
@@ -40,6 +40,8 @@ export interface FaultRecording {
   /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
   readonly durableStart?: true;
   readonly writtenFor?: TestVersion;
+  /** The test had the addition `deletes`. */
+  readonly hasDeletes?: true;
   /** Scripted client operations that replace the workload's. */
   readonly operations?: readonly RecordedOperation[];
 }
@@ -103,6 +105,7 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
     faults: nemesisValues(plan),
     ...(plan.durableStart && { durableStart: true }),
     ...defined({ writtenFor: versionOfRun(plan) }),
+    ...(adds(plan, 'deletes') && { hasDeletes: true }),
     seed: plan.seed,
     lengthMs: Math.max(0, end - start) / nanosPerMs,
     calls,

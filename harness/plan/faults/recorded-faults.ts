@@ -30,6 +30,7 @@ const fileShape = v.strictObject({
   calls: callsShape,
   durableStart: v.exactOptional(v.literal(true)),
   writtenFor: v.exactOptional(v.picklist(testVersions)),
+  hasDeletes: v.exactOptional(v.literal(true)),
   isFinding: v.exactOptional(v.literal(true)),
   isOfRecovery: v.exactOptional(v.literal(true)),
   operations: v.exactOptional(

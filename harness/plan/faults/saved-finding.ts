@@ -57,6 +57,8 @@ const shape = v.strictObject({
   durableStart: v.exactOptional(v.literal(true)),
   /** The version whose additions the test had. Absent for the built-in register, and up to version 0.7.0. */
   writtenFor: v.exactOptional(v.picklist(testVersions)),
+  /** The test had the addition `deletes`. */
+  hasDeletes: v.exactOptional(v.literal(true)),
   /** How long operations run with these faults. */
   lengthMs: milliseconds,
   calls: callsShape,
@@ -99,6 +101,7 @@ export function recordingOf({
   lengthMs,
   calls,
   durableStart,
+  hasDeletes,
   kinds,
   failedOn,
   writtenFor = versionOfReleasedFinding(failedOn),
@@ -111,6 +114,6 @@ export function recordingOf({
     calls,
     isFinding: true,
     ...(kinds.includes(nodesCheck) && { isOfRecovery: true }),
-    ...defined({ durableStart, writtenFor }),
+    ...defined({ durableStart, writtenFor, hasDeletes }),
   };
 }

@@ -50,9 +50,11 @@ export function endingEarly(test: ScheduleOptions): readonly Wrapper[] {
 }
 
 export function thenReadBack({ workload, rate, finalMs }: ScheduleOptions): Wrapper {
-  const { readBack, closingGenerator } = workload;
-  const calls = closingGenerator ?? (readBack && pipe(readBack, delay(1000 / rate), timeLimit(finalMs)));
-  return (earlier) => (calls === undefined ? earlier : informed(earlier, finalCalls(calls)));
+  const { readBacks = [], closingGenerator } = workload;
+  const rounds = closingGenerator
+    ? [closingGenerator]
+    : readBacks.map((reads) => pipe(reads, delay(1000 / rate), timeLimit(finalMs)));
+  return (earlier) => rounds.reduce((before, calls) => informed(before, finalCalls(calls)), earlier);
 }
 
 function withinFinalTimeout(

@@ -3,6 +3,7 @@
 import { lapValue } from '../../../checkers/faults/liveness.ts';
 import { firstIndex } from '../../../checkers/first-index.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { isDeletableKey } from '../../../checkers/objects/register/deleted-keys.ts';
 import { isLaterWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
@@ -46,7 +47,8 @@ export function unpinnedSelections(
   // A stored run, or a test that repeats one, cannot do without the keys that 0.7.0 gave it.
   const isRecorded = plan.additions === undefined || Object(plan.config).faults !== undefined;
   const displaced = isRecorded ? displacedKeys(history) : new Set();
-  const isLeftOut = (key: string | undefined): boolean => isLaterWriteOnceKey(key) || displaced.has(key);
+  const isLeftOut = (key: string | undefined): boolean =>
+    isLaterWriteOnceKey(key) || isDeletableKey(key) || displaced.has(key);
   const calls = invocations.filter((index) => plan.workload !== 'register' || !isLeftOut(history.key(index)));
   return [calls, calls.filter((index) => !isInLap(index))];
 }

@@ -20,6 +20,7 @@ import {
   unknownLeader,
   unreadKeys,
 } from './listed-excuses.ts';
+import { uncheckedDeletes } from './unchecked-deletes.ts';
 import { uncomparedLaps } from './uncompared-laps.ts';
 import { unusedSettings } from './unused-settings.ts';
 
@@ -53,6 +54,7 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
     ...unusedSettings(run),
     ...keysRefused(run),
     ...keysLeftUnread(run),
+    ...uncheckedDeletes(run),
     ...additionsLeftOut(run),
     ...uncomparedLaps(run),
     ...slowCalls(run),

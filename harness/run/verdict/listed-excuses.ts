@@ -107,7 +107,7 @@ export const unreadKeys = {
   id: 'unread-keys',
   effect: 'valid',
   text: {
-    what: 'Keys that were written once, and were refused or could not be read back',
+    what: 'Keys that were written once or deleted, and were refused or could not be read back',
     nodes: 'Every node',
     howLong: 'The end of the run',
     why: 'A store may limit its keys, or be too slow to serve them all within `--final-timeout`.',

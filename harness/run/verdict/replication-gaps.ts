@@ -75,6 +75,8 @@ function* readValues(history: History): Generator<{ readonly read: Op; readonly 
   for (let index = 0; index < history.length; index++) {
     const type = history.type(index);
     if (history.isNemesis(index) || type === 'invoke' || type === 'fail') continue;
+    // A node that never got a key finds it absent too.
+    if (history.f(index) === 'delete') continue;
     if (history.f(index) !== 'read') writes.push(history.op(index));
     else if (type === 'ok') reads.push(index);
   }

@@ -4,6 +4,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
+import { withoutDeletes } from '../../../plan/additions/recorded-deletes.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
 import { versionOfReleasedRun } from '../../../plan/released/saved-versions.ts';
 import type { TestVersion } from '../../../run/additions.ts';
@@ -27,13 +28,14 @@ export async function keptTests(corpus: string, search: StoreSearch): Promise<re
     const runs = (await readdir(series).catch((): string[] => [])).toSorted().toReversed();
     // A campaign that was killed leaves a directory without a plan.
     const found = await readMany(runs, (run) => readDrawnTest(join(series, run)).catch(() => undefined));
-    for (const { seed, drawn, version } of found.filter((test) => test !== undefined)) {
+    for (const { seed, drawn, version, hasDeletes } of found.filter((test) => test !== undefined)) {
       // The saved settings come first, because a seed draws another test once the adapter has more faults or settings.
       const config = isWithin(search, workload, drawn)
         ? trialConfig(search, workload, seed, drawn)
         : drawTest({ ...search, workloads: [workload] }, seed);
+      const repeated = search.deletesRegisters && !hasDeletes ? withoutDeletes(config) : config;
       const key = `${workload.name} ${seed}`;
-      if (!tests.has(key)) tests.set(key, { ...defined({ faultline: version }), ...config });
+      if (!tests.has(key)) tests.set(key, { ...defined({ faultline: version }), ...repeated });
     }
   }
   return [...tests.values()];
@@ -44,14 +46,16 @@ interface DrawnTest {
   readonly drawn: DrawnSettings;
   /** Present if its additions did not follow from its adapter. */
   readonly version: TestVersion | undefined;
+  readonly hasDeletes: boolean;
 }
 
 async function readDrawnTest(directory: string): Promise<DrawnTest> {
   const plan = await readSavedPlan(directory);
-  const { config } = testOfRun(directory, plan);
+  const { config, hasDeletes = false } = testOfRun(directory, plan);
   const given = drawnSettings.filter((name) => config[name] !== undefined);
   return {
     seed: plan.seed,
+    hasDeletes,
     version: config.faultline ?? versionOfReleasedRun(plan),
     drawn: Object.fromEntries(given.map((name) => [name, config[name]])),
   };

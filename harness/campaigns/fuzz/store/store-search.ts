@@ -53,6 +53,7 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
       .map(({ name }) => name),
     canFollowLeader:
       (options.consistency ?? 'linearizable') === 'linearizable' && (await isStoreFile(options.system)),
+    ...(system.deletesRegisters && { deletesRegisters: true }),
     canKeepConnections: system.openKeptClient !== undefined,
     ...([{ system }, ...(system.roles ?? [])].some((each) => each.system.logs?.never) && {
       checksLogs: true,

@@ -1,0 +1,23 @@
+// Says so if a test has deletes, but its run shows nothing about them. Pure.
+
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { countDeletes, type DeleteCounts } from '../../../checkers/objects/register/deleted-keys.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { adds } from '../additions.ts';
+import type { JudgedRun } from './excuse.ts';
+import { excusedEvent } from './judgement.ts';
+import { unreadKeys } from './listed-excuses.ts';
+
+export function uncheckedDeletes({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {
+  if (!adds(plan, 'deletes') || isPartial) return [];
+  const counts = countDeletes(timeline.history);
+  if (counts.read > 0) return [];
+  return excusedEvent('deletes', 'deletes were not checked', { ...unreadKeys, reason: reasonOf(counts) });
+}
+
+function reasonOf({ attempted, acknowledged }: DeleteCounts): string {
+  if (attempted === 0) return 'the run had too few successful writes to get to one';
+  if (acknowledged === 0)
+    return `${plural(attempted, 'delete')} tried, and none acknowledged; check the adapter's \`delete\``;
+  return 'no read of a deleted key succeeded';
+}
