@@ -20,7 +20,7 @@ it.each<[object, Partial<TestConfig>, boolean]>([
   [deleting, { consistency: 'sequential', environment: 'local' }, false],
   [{ delete: () => {} }, { faultline: '0.8' }, false],
 ])('a test of %o with %o has deletes, and records that: %s', (fields, config, hasDeletes) => {
-  const plan = planWith(fields, { timeLimitMs: 5_000, ...config });
+  const plan = planWith(fields, { timeLimitMs: 6_000, warmUpMs: 3_000, ...config });
   const { ops, history } = historyUnder(plan);
   expect(ops.some(({ f }) => f === 'delete')).toBe(hasDeletes);
   expect(faultRecording(plan.summary, history).hasDeletes ?? false).toBe(hasDeletes);
