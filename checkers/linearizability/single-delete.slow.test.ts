@@ -1,7 +1,6 @@
-import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { budget } from '../checker.ts';
-import '../fast-check.fixture.ts';
+import * as fc from '../fast-check.fixture.ts';
 import { History, type NewOp } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import { casRegister } from '../objects/register/cas-register-model.ts';
