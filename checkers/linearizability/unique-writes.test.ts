@@ -1,4 +1,5 @@
 // Compares the algorithm for unique writes with the general search on longer histories. The tests in differential/
+import { stateKeys } from './shrink/direct-contradiction.ts';
 // compare it with every order of small ones. Failures name the seed.
 
 import { expect, it } from 'vitest';
@@ -15,7 +16,7 @@ import { findOrderError } from './verify.ts';
 const unlimited = budget({});
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 30_000_000);
 
-it('applies exactly if no value is written twice, and the initial value is never written', () => {
+it('applies exactly if no value is written twice, and no cas may have replaced an initial value that is written again', () => {
   const seen = { true: 0, false: 0 };
   for (let seed = firstSeed; seed < firstSeed + 1_000; seed++) {
     const { model, operations } = smallHistory(seed);
@@ -25,7 +26,11 @@ it('applies exactly if no value is written twice, and the initial value is never
         ? []
         : [model.key(leaves.state)];
     });
-    const isUnique = new Set([model.key(model.init()), ...left]).size === left.length + 1;
+    const initial = model.key(model.init());
+    const replacesInitial = operations
+      .map((operation) => stateKeys(model, operation))
+      .some(({ needs, leaves }) => needs === initial && leaves !== undefined);
+    const isUnique = new Set(left).size === left.length && !(left.includes(initial) && replacesInitial);
     expect(uniqueWrites.applies(subhistoryOf(model, operations)), `seed ${seed}`).toBe(isUnique);
     seen[`${isUnique}`]++;
   }

@@ -242,3 +242,30 @@ describe("what a store's functions return and throw", () => {
     for (const answer of noValues) expect(() => valueOf(answer)).toThrow(/not a JSON value/);
   });
 });
+
+describe("a register's delete", () => {
+  async function outcomeOfDelete(fields: Partial<Store>) {
+    const store = { faultline: '0.8', name: 's', start: () => ['s'], connect: () => at, ...fields };
+    const { signal } = new AbortController();
+    return (await openStoreClient(store, at, realTime, signal)).invoke({ f: 'delete', key: 'k' }, signal);
+  }
+
+  it.each([undefined, true, 1, { revision: 7 }, new Response('')])(
+    'is acknowledged by %o',
+    async (answer) => {
+      expect(await outcomeOfDelete({ delete: () => answer })).toEqual({ type: 'ok' });
+    },
+  );
+
+  it.each([false, { success: false }, new Response('', { status: 500 })])(
+    'is in doubt after %o',
+    async (answer) => {
+      expect(await outcomeOfDelete({ delete: () => answer })).toMatchObject({ type: 'info' });
+    },
+  );
+
+  it('keeps its result if only a custom workload uses it', async () => {
+    const objects = { register: { delete: () => false } };
+    expect(await outcomeOfDelete({ objects })).toEqual({ type: 'ok', value: false });
+  });
+});

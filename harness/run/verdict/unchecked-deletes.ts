@@ -1,4 +1,4 @@
-// Says so if a test has deletes, but its run shows nothing about them. Pure.
+// Says so if a test has deletes, but its run shows nothing about them.
 
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { countDeletes, type DeleteCounts } from '../../../checkers/objects/register/deleted-keys.ts';

@@ -38,6 +38,13 @@ describe('the tests of a campaign', () => {
     ]);
   });
 
+  it('repeat a finding without the deletes that its store has gained since', async () => {
+    const corpus = await corpusWith('faultline test register --nodes 3 --nemesis kill --seed 7');
+    expect(await keptTests(corpus, { ...search, deletesRegisters: true })).toMatchObject([
+      { without: ['deletes'] },
+    ]);
+  });
+
   it('redraw a finding seed if the campaign excludes its faults', async () => {
     const corpus = await corpusWith('faultline test register --nodes 3 --nemesis partition --seed 7');
     expect(await keptTests(corpus, search)).toEqual([
