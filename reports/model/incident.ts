@@ -6,6 +6,7 @@ import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import { sameValue } from '../../checkers/json.ts';
 import { isLoss } from '../../checkers/known-violations.ts';
+import { missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
 import { certainAt } from './wrong-answers.ts';
 
 export interface Incident {
@@ -34,7 +35,9 @@ function lostWrite(violation: Counterexample): Operation | undefined {
   const { operations, culprit, evidence, lost } = violation;
   if (lost !== undefined) return operations.find(({ id }) => id === lost);
   if (!isLoss(violation)) return undefined;
-  const writes = operations.filter((each) => isWrite(each) && each.call.value !== undefined);
+  const writes = operations.filter(
+    (each) => isWrite(each) && (each.call.value !== undefined || missesDelete(violation)),
+  );
   if (evidence?.kind === 'elements')
     return evidence.watch ? undefined : writes.find(({ id }) => id === evidence.elements[0]?.addedBy);
   const found = [operations.find(({ id }) => id === culprit)?.result?.value].flat();

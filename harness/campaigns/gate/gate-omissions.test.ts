@@ -139,3 +139,13 @@ it.each([
     expect(text.includes('zebras')).toBe(isShown);
   expect(sections.includes('zebras')).toBe(!isShown);
 });
+
+it.each([
+  ['register', 'laps', ['Deletes of registers', 'Large values']],
+  ['register', 'deletes', ['Large values']],
+  ['set', 'laps', []],
+] as const)('a test of %s with %s has not checked %j, which is a detail', (workload, addition, expected) => {
+  const gate = gateOf([[testCase('a', { workload, additions: [addition] }), valid]]);
+  expect(notChecked(gate).map((line) => line.split(':')[0])).toEqual(expected);
+  expect(gateText(concludeGate(gate, '2026-01-02'))).not.toContain('Warnings');
+});

@@ -5,6 +5,7 @@ import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
 import { gapsInRuns } from '../fuzz/gaps-in-runs.ts';
 import { openingOmissions } from '../fuzz/missed-opening.ts';
+import { registerOmissions } from '../fuzz/register-omissions.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
 import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
@@ -34,8 +35,20 @@ export function omissionsOf(
 
 function gapsOfSystem({ label, tests, campaign, excused, extent }: TestedSystem): readonly Omission[] {
   const items = [...tests.flatMap(({ checklist }) => checklist), ...(campaign?.verdict.checklist ?? [])];
-  const gaps = gapsInRuns(extent, excused, items);
+  const gaps = [
+    ...gapsInRuns(extent, excused, items),
+    ...(campaign === undefined ? registerGaps(tests) : []),
+  ];
   return gaps.map((gap) => ({ ...gap, name: gap.name + label }));
+}
+
+/** A campaign lists its own. */
+function registerGaps(tests: readonly TestOutcome[]): readonly Omission[] {
+  const additions = tests.flatMap(
+    ({ testCase }) => (testCase.workload === 'register' && testCase.additions) || [],
+  );
+  if (additions.length === 0) return [];
+  return registerOmissions({ hasDeletes: additions.includes('deletes'), hasLargeValues: false });
 }
 
 /** The warnings of the tests, which only their workers print. Those about flags are omissions. */

@@ -1,6 +1,7 @@
 // What a violation means for the users of a system, for a headline: "log-store loses writes after a power loss".
 
 import { isOnlyMissing } from '../../../../checkers/consistency/missing-data.ts';
+import { cameBack } from '../../../../checkers/linearizability/explain/deleted-key.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
@@ -106,6 +107,8 @@ export function symptomOf(
 ): string {
   if (httpStatus !== undefined)
     return `has an adapter that ignores HTTP ${httpStatus}, or it ${symptomOf(signature, examples)}`;
+  if (examples.length > 0 && examples.every(({ sentence }) => sentence.includes(cameBack)))
+    return 'brings back deleted keys';
   if (examples.length > 0 && examples.every(isOnlyMissing)) return 'is missing writes';
   const [pattern = '', text = ''] = symptoms.find(([each]) => each.test(signature)) ?? [];
   return shortened(signature, 120).replace(pattern, text);

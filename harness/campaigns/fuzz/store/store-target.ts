@@ -16,6 +16,7 @@ import { unpackStoreImages } from '../../simulation/store-images.ts';
 import { undrawnSizes } from '../cluster-sizes.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { FuzzTarget, TrialSource } from '../fuzz-target.ts';
+import { registerOmissions } from '../register-omissions.ts';
 import { missingVerdict } from '../trial-checklist.ts';
 import { drawTest } from './draw-test.ts';
 import { ignoredOptionWarnings } from './ignored-options.ts';
@@ -67,7 +68,7 @@ export async function storeTarget(
     executor,
     system: example.summary.system.name,
   });
-  trials.omissions.push(...leftOutOf(search, options));
+  trials.omissions.push(...leftOutOf(search, options, example.system));
   return {
     system: example.summary.system.name,
     ...prebuiltImage(example.system),
@@ -196,8 +197,18 @@ function appliesToEveryTrial(warning: string): boolean {
   return ignoredFlagIn(warning) === undefined && warning !== partialFailFastWarning;
 }
 
-function leftOutOf(search: StoreSearch, options: SearchOptions): readonly Omission[] {
-  return [...(search.leftOut ?? []), ...overriddenExceptions(options, search), ...undrawnSizes(options)];
+function leftOutOf(search: StoreSearch, options: SearchOptions, system: System): readonly Omission[] {
+  const { consistency = 'linearizable' } = options;
+  const ofRegisters = registerOmissions({
+    hasDeletes: system.deletesRegisters === true && consistency === 'linearizable',
+    hasLargeValues: system.maxValueBytes !== undefined,
+  });
+  return [
+    ...(search.leftOut ?? []),
+    ...overriddenExceptions(options, search),
+    ...undrawnSizes(options),
+    ...(search.workloads.some(({ name }) => name === 'register') ? ofRegisters : []),
+  ];
 }
 
 function overriddenExceptions({ except = [] }: SearchOptions, { faults }: StoreSearch): readonly Omission[] {
