@@ -45,6 +45,8 @@ export interface TrafficTap {
   start(maxBytes: number): Promise<void>;
   /** Changes `maxBytes`. 0 ends the recording. */
   setLimit(maxBytes: number): void;
+  /** Calls the listener, at the latest, when a few megabytes are waiting. There can be only one. */
+  onBacklog?(listener: () => void): void;
   /** The events since the last call, in order. The latest may be left for a later call. */
   take(): readonly TrafficEvent[];
   /** Waits until `take` would return everything up to this call, or a gap. It never rejects. */

@@ -12,6 +12,9 @@ export const servingVariable = 'FAULTLINE_SERVES_RUNS';
 /** Holds the simulation's path mappings, as JSON. */
 export const mappingsVariable = 'FAULTLINE_PATH_MAPPINGS';
 
+/** The simulator wakes the controller with it. A process without a handler ignores it. */
+export const alarmSignal = 'SIGWINCH';
+
 /** In the simulation: the directory for runs, as the launcher has set it. Undefined outside. */
 export function simulationDirectory(): string | undefined {
   return process.env[insideVariable];

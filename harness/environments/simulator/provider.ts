@@ -100,6 +100,7 @@ async function up({
   for (const { dataDirectory } of nodes) await mkdir(dataDirectory, { recursive: true });
   const abandon = (): void => {
     steps.stop();
+    tap.stop();
     for (const node of nodes) node.end();
   };
   return {

@@ -2,10 +2,7 @@
 
 import type { NodeName } from '../../core/environment.ts';
 import type { Step, StepWatch } from '../../core/step-watch.ts';
-import { sendCommand } from './commands.ts';
-
-/** A process without a handler ignores it. */
-const alarmSignal = 'SIGWINCH';
+import { alarmSignal, sendCommand } from './commands.ts';
 
 export class SimulatedSteps implements StepWatch {
   #listener: ((step: Step) => void) | undefined;

@@ -2,7 +2,7 @@
 
 import type { NodeName } from '../../core/environment.ts';
 import { overflow, type TrafficEvent, type TrafficTap } from '../../core/traffic-tap.ts';
-import { fetchBytes, sendCommand } from './commands.ts';
+import { alarmSignal, fetchBytes, sendCommand } from './commands.ts';
 
 /** The values of `TapEvent`, and the size of `Record`, in the simulator. */
 const recordKinds = ['send', 'deliver', 'close', 'send-datagram', 'deliver-datagram', 'overflow'] as const;
@@ -27,6 +27,7 @@ export class SimulatedTap implements TrafficTap {
   readonly #openStreams = new Set<number>();
   readonly #events: TrafficEvent[] = [];
   #isOn = false;
+  #listener: (() => void) | undefined;
 
   /** `nodes` are in the order of the simulator's machines. */
   constructor(nodes: readonly NodeName[]) {
@@ -40,6 +41,16 @@ export class SimulatedTap implements TrafficTap {
   setLimit(maxBytes: number): void {
     sendCommand('tap', maxBytes);
     this.#isOn = maxBytes > 0;
+  }
+
+  onBacklog(listener: () => void): void {
+    this.#listener = listener;
+    process.on(alarmSignal, listener);
+    sendCommand('tap-listener', process.pid);
+  }
+
+  stop(): void {
+    if (this.#listener !== undefined) process.off(alarmSignal, this.#listener);
   }
 
   take(): readonly TrafficEvent[] {

@@ -127,6 +127,16 @@ static int tap(Command *command) {
   return DONE;
 }
 
+/** `tap-listener PID`; see `setTapListener`. */
+static int tapListener(Command *command) {
+  double pid;
+  if (command->count != 1 || !readNumber(command->words[0], &pid)) return INVALID;
+  Process *listener = processOf((pid_t)pid);
+  if (listener == NULL || !isControllerMachine(listener->machine)) return INVALID;
+  setTapListener(listener);
+  return DONE;
+}
+
 /** The current time, followed by the next part of the tap's records. */
 static int tapped(Command *command) {
   const u64 time = now();
@@ -184,6 +194,7 @@ const CommandType networkCommands[] = {
     {"steps-disk-alarm", stepsDiskAlarm},
     {"steps-caught", stepsCaught},
     {"tap", tap},
+    {"tap-listener", tapListener},
     {"tapped", tapped},
     {"traffic", traffic},
     {"listeners", listeners},

@@ -109,4 +109,6 @@ void noteReceipt(const Machine *from, const Machine *to, size_t size) {
 void describeAlarmStep(Text *text) {
   if (stepAlarm.from == NULL) return;
   appendText(text, "%s %s %s", stepAlarm.from->name, stepAlarm.to->name, stepAlarm.isUnsynced ? "unsynced" : "synced");
+  // The tap sends the same signal, so the controller may ask again.
+  stepAlarm.from = stepAlarm.to = NULL;
 }

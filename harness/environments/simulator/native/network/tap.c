@@ -1,10 +1,14 @@
 #include "network/tap.h"
 
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "blocking/signals.h"
 #include "support/fail.h"
 #include "support/per-run.h"
+
+enum { BACKLOG_BYTES = 4 << 20 };
 
 /** Followed by `size` bytes if they were sent. */
 typedef struct {
@@ -16,9 +20,14 @@ typedef struct {
 static char *records;
 static size_t capacity;
 static PER_RUN size_t limit, length, fetched;
+static PER_RUN Process *listener;
 
 void setTapLimit(size_t maxBytes) {
   limit = maxBytes;
+}
+
+void setTapListener(Process *process) {
+  listener = process;
 }
 
 static void append(const void *bytes, size_t size) {
@@ -38,8 +47,12 @@ void tapTraffic(TapEvent event, const Machine *from, const Machine *to, unsigned
     return;
   }
   const Record record = {now(), number, (uint32_t)size, (uint16_t)event, (uint16_t)from->number, (uint16_t)to->number, 0};
+  const bool hadBacklog = length >= BACKLOG_BYTES;
   append(&record, sizeof record);
   if (bytes != NULL) append(bytes, size);
+  if (listener == NULL || hadBacklog || length < BACKLOG_BYTES) return;
+  kill(listener->pid, SIGWINCH);
+  noticeSignal(listener, NULL, SIGWINCH);
 }
 
 int fetchTapped(char *to, int size) {
