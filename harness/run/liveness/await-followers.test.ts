@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import type { RaftEvent, RaftMessage } from '../../../checkers/raft/events.ts';
+import { overflow } from '../../core/traffic-tap.ts';
 import type { StatusSample } from '../status/status-file.ts';
 import { Timeline } from '../verdict/timeline.ts';
 import { awaitFollowers, type Followers } from './await-followers.ts';
-import { futileSnapshots, positionsInMessages, positionsInStatus, refusedAppends } from './positions.ts';
+import { type FutileTraffic, futileRounds } from './futile-traffic.ts';
+import { positionsInMessages, positionsInStatus } from './positions.ts';
 
 const nemesis = (seconds: number, f: string, value: string | null = null) =>
   (['invoke', 'info'] as const).map(
@@ -20,6 +22,10 @@ const timeline = new Timeline(history, { nodes: ['n1', 'n2'], faults: [], enviro
 /** n1 leads, and applies ten entries a second until the final phase. */
 const leaderAt = (seconds: number): number => 10 * Math.min(seconds, 12);
 const frozen = (seconds: number): number => leaderAt(Math.min(seconds, 5));
+
+const sending = (traffic: Partial<FutileTraffic>): Pick<Followers, 'trafficTo'> => ({
+  trafficTo: () => ({ sentBytes: 0, snapshots: 0, refusals: 0, ...traffic }),
+});
 
 /** Returns the nodes that lag, and the second at which the wait ended. */
 async function waitFor(
@@ -43,10 +49,9 @@ async function waitFor(
       timer,
       finalTimeoutMs: 30_000,
       hasVirtualTime: true,
-      positions: () => positionsInStatus(samples),
+      positions: () => ({ logs: positionsInStatus(samples) }),
       refresh,
-      futileSnapshots: () => 0,
-      refusals: () => 0,
+      ...sending({}),
       isGone: () => false,
       ...more,
     },
@@ -80,23 +85,52 @@ it.each<[string, Parameters<typeof waitFor>]>([
 it.each<[string, (seconds: number) => number | undefined]>([
   ['is repaired after nine minutes', (seconds) => (seconds < 540 ? frozen(seconds) : 120)],
   ['advances slowly for an hour', (seconds) => frozen(seconds) + Math.floor(seconds / 72)],
-  ['no longer shows its position', (seconds) => (seconds < 20 ? frozen(seconds) : undefined)],
 ])('does not report a node that %s', async (_, followerAt) => {
   expect((await waitFor(followerAt)).lagging).toEqual([]);
 });
 
-it('ends the wait early for a node that snapshots do not help', async () => {
-  const { lagging, seconds } = await waitFor(frozen, { futileSnapshots: () => 20 });
-  expect(lagging).toMatchObject([{ node: 'n2', snapshots: 20 }]);
-  expect(seconds).toBeGreaterThanOrEqual(42);
-  expect(seconds).toBeLessThan(60);
+it.each<[Partial<FutileTraffic>, number, number]>([
+  [{ sentBytes: 100e6 }, 42, 60],
+  [{ snapshots: 20 }, 42, 60],
+  [{ refusals: 7_000 }, 42, 60],
+  [{ sentBytes: 500e6 }, 12, 13],
+])('ends the wait early for a node that is sent %o in vain', async (traffic, from, to) => {
+  const { lagging, seconds } = await waitFor(frozen, sending(traffic));
+  expect(lagging).toMatchObject([{ node: 'n2', ...traffic }]);
+  expect(seconds).toBeGreaterThanOrEqual(from);
+  expect(seconds).toBeLessThan(to);
 });
 
-it('ends the wait early for a node that refuses appends in a tight loop, but not at the pace of heartbeats', async () => {
-  const looping = await waitFor(frozen, { refusals: () => 50_000 });
-  expect(looping.lagging).toMatchObject([{ node: 'n2', refusals: 50_000 }]);
-  expect(looping.seconds).toBeLessThan(60);
-  expect((await waitFor(frozen, { refusals: () => 3_000 })).seconds).toBe(612);
+it('waits in full for a node that is sent less', async () => {
+  const traffic = { sentBytes: 90e6, snapshots: 10, refusals: 3_000 };
+  expect((await waitFor(frozen, sending(traffic))).seconds).toBe(612);
+});
+
+it('keeps a node that no longer shows its position, as unseen', async () => {
+  const { lagging } = await waitFor((seconds) => (seconds < 20 ? frozen(seconds) : undefined));
+  expect(lagging).toMatchObject([{ node: 'n2', index: 50, unseen: 'it no longer showed its position' }]);
+});
+
+/** Positions as messages show them, for `length` seconds. n2 acknowledges entries for the first `acknowledging` of them. */
+function recorded(length: number, acknowledging: number, cutOffReason?: string): Partial<Followers> {
+  const log = Array.from({ length }, (_, seconds) => {
+    const leader = { node: 'n1', time: seconds * 1e9, index: leaderAt(seconds), isCommitted: true };
+    return seconds < acknowledging ? [leader, { ...leader, node: 'n2', isCommitted: false }] : [leader];
+  }).flat();
+  return { positions: () => ({ logs: [log], cutOffReason }) };
+}
+
+it.each([9, 13])('keeps a node that was behind when the tap overflowed after %i s', async (length) => {
+  expect(await waitFor(frozen, recorded(length, 6, overflow.reason))).toMatchObject({
+    lagging: [{ node: 'n2', index: 50, unseen: overflow.reason }],
+    seconds: 12,
+  });
+  expect((await waitFor(frozen, recorded(length, length, overflow.reason))).lagging).toEqual([]);
+});
+
+it('reports a node that answers nothing of what it is sent', async () => {
+  const { lagging } = await waitFor(frozen, { ...recorded(13, 6), ...sending({ sentBytes: 100e6 }) });
+  expect(lagging.map(({ node, unseen }) => [node, unseen])).toEqual([['n2', undefined]]);
 });
 
 const exchange = (request: RaftMessage, success: boolean): RaftEvent[] => [
@@ -131,6 +165,13 @@ it('reads positions from what a follower acknowledges, and from what a leader co
 it('counts a snapshot as futile only if a refusal follows it', () => {
   const refusal = append(30, false);
   const events = [...snapshot, ...snapshot, ...refusal, ...refusal, ...snapshot, ...refusal, ...snapshot];
-  expect([futileSnapshots(events, 'n2', 0), futileSnapshots(events, 'n2', 2)]).toEqual([2, 0]);
-  expect([refusedAppends(events, 'n2', 0), refusedAppends(events, 'n1', 0)]).toEqual([3, 0]);
+  expect(futileRounds(events, 'n2', 0).snapshots).toBe(2);
+  expect(futileRounds(events, 'n2', 2).snapshots).toBe(0);
+  expect(futileRounds(events, 'n1', 0).snapshots).toBe(0);
+});
+
+it('counts refusals in a tight loop, but not at the pace of heartbeats', () => {
+  const every = (ms: number): RaftEvent[] =>
+    [0, 1, 2].flatMap((round) => append(30, false).map((event) => ({ ...event, time: round * ms * 1e6 })));
+  expect([1, 10].map((ms) => futileRounds(every(ms), 'n2', 0).refusals)).toEqual([2, 0]);
 });

@@ -36,13 +36,20 @@ export function lagsIn(log: LogPositions, { warmUpEndsAt, healedAt }: FaultTimes
   for (const [node, own] of byNode) {
     const before = own.filter(({ time }) => time < healedAt);
     const since = own.filter(({ time }) => time >= healedAt);
-    const last = since.at(-1);
-    const highest = maxIndex(since);
+    // A node that used to acknowledge entries is still where it last did. Some nodes show a position only while they lead.
+    const last = (before.some(({ isCommitted }) => !isCommitted) ? own : since).at(-1);
+    const highest = Math.max(maxIndex(since), last?.index ?? 0);
     if (last === undefined || highest >= owed || !hasKeptUp(before, log, warmUpEndsAt)) continue;
     const advancedAt = since.find(({ index }) => index === highest)?.time ?? last.time;
     lags.push({ node, index: last.index, seenAt: last.time, owed, advancedAt });
   }
   return lags;
+}
+
+/** For positions that end early. If that was before the heal, a node owes what was committed shortly before their end. */
+export function lagsAtCutOff(log: LogPositions, times: FaultTimes): readonly Lag[] {
+  const endsAt = log.at(-1)?.time ?? 0;
+  return lagsIn(log, { ...times, healedAt: Math.min(times.healedAt, endsAt - usualLagMs * nanosPerMs) });
 }
 
 /** A witness never advances, and a delayed replica stays behind on purpose. A short warm-up may have too few samples to show an advance. */

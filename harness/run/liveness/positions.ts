@@ -82,28 +82,3 @@ function maxAcknowledged(
     index = Math.max(index, request.type === 'other' ? maxOffered : (endOf(request)?.index ?? 0));
   return index;
 }
-
-/** How often the node has received a snapshot since then, and gone on to refuse entries. The chunks of one transfer count once. */
-export function futileSnapshots(events: Iterable<RaftEvent>, node: string, since: number): number {
-  let count = 0;
-  let hasSnapshot = false;
-  for (const event of events) {
-    if (event.kind === 'start' || event.node !== node || event.time < since) continue;
-    const { kind, message } = event;
-    if (kind === 'receive' && message.type === 'snapshot') hasSnapshot = true;
-    if (hasSnapshot && kind === 'send' && message.type === 'append-reply' && message.success === false) {
-      count++;
-      hasSnapshot = false;
-    }
-  }
-  return count;
-}
-
-export function refusedAppends(events: Iterable<RaftEvent>, node: string, since: number): number {
-  let count = 0;
-  for (const event of events) {
-    if (event.kind !== 'send' || event.node !== node || event.time < since) continue;
-    if (event.message.type === 'append-reply' && event.message.success === false) count++;
-  }
-  return count;
-}

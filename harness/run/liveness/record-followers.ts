@@ -9,14 +9,9 @@ import type { RaftWatch } from '../raft/raft-watch.ts';
 import type { RunState } from '../run-state.ts';
 import type { StatusSampler } from '../status/sample-status.ts';
 import type { TestPlan } from '../test-plan.ts';
-import { awaitFollowers } from './await-followers.ts';
-import {
-  futileSnapshots,
-  type LogPositions,
-  positionsInMessages,
-  positionsInStatus,
-  refusedAppends,
-} from './positions.ts';
+import { awaitFollowers, type SeenPositions } from './await-followers.ts';
+import { futileRounds } from './futile-traffic.ts';
+import { positionsInMessages, positionsInStatus } from './positions.ts';
 
 interface Run {
   readonly plan: TestPlan;
@@ -42,14 +37,13 @@ export async function recordFollowers(
   const { timeline, nodeReturns = [] } = state.judgedSoFar();
   // A system that has not recovered is reported as such.
   if (timeline.calls.some(({ f, outcome }) => f === awaitRecoveryCall && outcome.status === 'failed')) return;
-  const messages = () => (declaresRaft === true ? (raft.peek()?.events ?? []) : []);
+  const recording = () => (declaresRaft === true ? raft.peek() : undefined);
   const { hasVirtualTime } = traitsOf(environment);
-  // A loop may overflow the recording, whose messages still prove it.
-  const recorded = () =>
-    declaresRaft === true && hasVirtualTime ? ((raft.peek() ?? raft.recording())?.events ?? []) : messages();
-  const positions = (): readonly LogPositions[] => {
+  const positions = (): SeenPositions => {
     const logs = positionsInStatus(sampler?.samples ?? []);
-    return logs.length === 0 ? positionsInMessages(messages()) : logs;
+    if (logs.length > 0) return { logs };
+    const { events = [], cutOffReason } = recording() ?? {};
+    return { logs: positionsInMessages(events), cutOffReason };
   };
   const isBack = (node: string): boolean =>
     nodeReturns.some((seen) => seen.node === node && seen.state === 'back');
@@ -63,8 +57,10 @@ export async function recordFollowers(
       hasVirtualTime,
       systemCalls: plan.environment.systemCalls,
       positions,
-      futileSnapshots: (node, since) => futileSnapshots(recorded(), node, since),
-      refusals: (node, since) => refusedAppends(recorded(), node, since),
+      trafficTo: (node, since) => ({
+        ...futileRounds(recording()?.events ?? [], node, since),
+        sentBytes: declaresRaft === true ? raft.bytesSentTo(node, since) : 0,
+      }),
       refresh: async () => sampler?.sampleAgain(),
       isGone: (node) => !isBack(node) || lifecycle.isGone(node),
     },

@@ -12,10 +12,12 @@ import { entryCount, type MessageSource, maxRecordedItems } from './message-sour
 import type { EventLog } from './packing/event-log.ts';
 import { NetworkLog } from './packing/network-log.ts';
 import { type RaftRole, unrelated } from './read-message.ts';
+import { SentBytes } from './sent-bytes.ts';
 
 export class NetworkSource implements MessageSource {
   readonly name = 'network';
   readonly appends = new AppendEvidence();
+  readonly sentBytes = new SentBytes();
   cutOffReason: string | undefined;
   /** The tap may have missed messages from the start, so nothing can be concluded from the others. */
   isVoid = false;
@@ -59,6 +61,7 @@ export class NetworkSource implements MessageSource {
         this.appends.observe(event);
         this.#log.addStart(event);
       }
+      this.sentBytes.observe(event);
       this.#reader.read(event);
     }
   }

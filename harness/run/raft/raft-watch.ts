@@ -72,6 +72,7 @@ export class RaftWatch {
   /** Must be called before the nodes start. */
   async start(): Promise<void> {
     await this.#tap?.start(this.#isProbing ? maxUnreadBytes.atFirst : maxUnreadBytes.later);
+    this.#tap?.onBacklog?.(() => this.#read());
   }
 
   /** Must receive every event of the history, whose times pace the reading. */
@@ -137,10 +138,15 @@ export class RaftWatch {
     return { recording: this.#final ?? this.recording(), facts: this.#facts() };
   }
 
-  /** The messages so far; undefined unless they can be seen as they are sent. */
+  /** The messages so far, or up to where the recording was cut off; undefined if they are only seen with a delay. */
   peek(): RaftRecording | undefined {
     this.#read();
-    return this.isLive ? this.recording() : undefined;
+    return this.#files?.hasMessages || this.#tap?.isImmediate ? this.recording() : undefined;
+  }
+
+  /** How many bytes the node has been seen to be sent since that time of the history. */
+  bytesSentTo(node: NodeName, since: number): number {
+    return this.#network?.sentBytes.to(node, (this.#origin ?? 0) + since) ?? 0;
   }
 
   /** How many events have been read. */

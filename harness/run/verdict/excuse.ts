@@ -25,6 +25,8 @@ export interface Outage {
   readonly isPrompt?: boolean;
   /** The node is up, and only its position in the log is behind. */
   readonly isFollower?: boolean;
+  /** Why that position is no longer known, as a clause. */
+  readonly unseen?: string | undefined;
   /** The node is up, and its reads lack only keys that were written once, and that other nodes have. */
   readonly lacksOnlyOldKeys?: boolean;
   /** The run was stopped before the recovery timeout. */

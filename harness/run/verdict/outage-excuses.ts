@@ -141,6 +141,18 @@ export const outageExcuses = [
       plan.declaresRaft !== true &&
       'it may be repaired on a slow timer; --env sim can wait for that',
   },
+  {
+    id: 'unseen-follower',
+    effect: 'stall',
+    text: {
+      what: 'A position in the log that was behind when it was last seen',
+      nodes: 'A node that no longer shows its position, or whose messages are no longer recorded',
+      howLong: 'From then on',
+      why: 'It may have caught up since.',
+    },
+    outage: ({ unseen }) =>
+      unseen !== undefined && `${unseen}; a \`status\` with \`appliedIndex\` would tell`,
+  },
   ...faultExcuses,
   {
     id: 'real-time',

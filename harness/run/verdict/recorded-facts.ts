@@ -46,10 +46,12 @@ export interface LaggingFollower {
   readonly owed: number;
   /** For how long it did not advance. */
   readonly waitedMs: number;
-  /** How many snapshots it got in that time, if they ended the wait. */
+  /** The traffic in that time, if it ended the wait. Runs of earlier versions have only one of the two counts. */
+  readonly sentBytes?: number;
   readonly snapshots?: number;
-  /** How many appends it was seen to refuse in that time, if they ended the wait. */
   readonly refusals?: number;
+  /** Why it may have caught up without being seen to, as a clause. */
+  readonly unseen?: string;
 }
 
 export interface ForbiddenLine {

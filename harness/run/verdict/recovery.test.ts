@@ -118,3 +118,19 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   expect(nodes?.items[0]?.detail).toContain('n1 did not catch up: it stayed at index 205 for 600 s');
   expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
 });
+
+it.each([
+  [{ sentBytes: 485e6 }, 'violated', '485 MB were sent to it in vain'],
+  [{ snapshots: 20 }, 'violated', 'it was sent a snapshot 20 times in that time'],
+  [{ unseen: 'the tap overflowed' }, 'not-shown', 'n1 may not have caught up: it was last seen at index 205'],
+])('a follower whose wait ended with %o', (ending, status, text) => {
+  const seen: RecordedFacts = {
+    ...clean,
+    exits: [],
+    nodeReturns: [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' }],
+    laggingFollowers: [{ node: 'n1', index: 205, owed: 566, waitedMs: 30_000, ...ending }],
+  };
+  const history = History.of(nemesis('kill', 'applied'));
+  const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'] }, history, seen, false));
+  expect(nodes?.items).toMatchObject([{ status, detail: expect.stringContaining(text) }]);
+});

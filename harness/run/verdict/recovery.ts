@@ -10,7 +10,9 @@ import {
 } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { noEvidence } from '../../../checkers/item-evidence.ts';
+import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { bytesText } from '../../core/bytes-text.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { refusingNodes } from '../leaders/write-evidence.ts';
 import { errorKind, isAnswer, isReply } from '../liveness/call-errors.ts';
@@ -58,7 +60,7 @@ export interface Recovery {
 /** Without a node, it is the stall of the whole cluster. */
 interface Failure
   extends EndFailure,
-    Pick<Outage, 'isPrompt' | 'isFollower' | 'lacksOnlyOldKeys' | 'untried' | 'isCutShort'> {
+    Pick<Outage, 'isPrompt' | 'isFollower' | 'unseen' | 'lacksOnlyOldKeys' | 'untried' | 'isCutShort'> {
   readonly node?: string;
   readonly detail: string;
   readonly evidence?: StallEvidence;
@@ -112,21 +114,29 @@ function staleFailures(run: JudgedRun): readonly Failure[] {
   }));
 }
 
-function remarkOn({ snapshots, refusals }: LaggingFollower): string {
-  if (snapshots !== undefined) return `it was sent a snapshot ${snapshots} times in that time`;
-  if (refusals !== undefined) return `it refused at least ${plural(refusals, 'append')} in that time`;
-  return slowSyncAdvice;
+function remarkOn({ sentBytes = 0, snapshots = 0, refusals = 0 }: LaggingFollower): string {
+  const clauses = [
+    ...(snapshots > 0 ? [`it was sent a snapshot ${plural(snapshots, 'time')}`] : []),
+    ...(refusals > 0 ? [`it refused at least ${plural(refusals, 'append')}`] : []),
+    ...(sentBytes > 0 ? [`${bytesText(sentBytes)} were sent to it in vain`] : []),
+  ];
+  return clauses.length === 0 ? slowSyncAdvice : `${list(clauses)} in that time`;
 }
 
 function followerFailure(follower: LaggingFollower, run: JudgedRun): Failure {
-  const { node, index, owed, waitedMs } = follower;
+  const { node, index, owed, waitedMs, unseen } = follower;
+  const although = `although index ${owed} was committed before the last heal`;
   return {
     node,
     kind: 'stale',
     isFollower: true,
+    unseen,
     signature: `${roleOf(node, run)} lacks committed entries`,
     share: 1,
-    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before the last heal; ${remarkOn(follower)}`,
+    detail:
+      unseen !== undefined
+        ? `it was last seen at index ${index}, ${although}`
+        : `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, ${although}; ${remarkOn(follower)}`,
   };
 }
 
@@ -237,7 +247,8 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     if (isUnproven && ruling.id === withoutFaults.id) return [];
     const why = state === 'down' ? withPowerDamage(detail, run.timeline.history, node) : detail;
     const inTime = failure.hasServedLater ? ' in time' : '';
-    const claim = kind === 'stale' ? `${node} did not catch up` : `${node} did not come back${inTime}`;
+    const lag = failure.unseen === undefined ? 'did not catch up' : 'may not have caught up';
+    const claim = kind === 'stale' ? `${node} ${lag}` : `${node} did not come back${inTime}`;
     const sentence = `${isUnproven ? `${node} may fail more calls than before` : claim}: ${why}`;
     // A crash is reported by itself.
     const excused = excusedEvent(
