@@ -44,3 +44,10 @@ export async function withHttpStatus<Outcome extends object>(call: () => Promise
 export function httpStatusBehind(outcome: object): number | undefined {
   return ofOutcome.get(outcome);
 }
+
+/** For an outcome that takes the place of another. Returns `to`. */
+export function copyHttpStatus<Outcome extends object>(from: object, to: Outcome): Outcome {
+  const status = ofOutcome.get(from);
+  if (status !== undefined) ofOutcome.set(to, status);
+  return to;
+}

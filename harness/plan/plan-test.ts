@@ -49,6 +49,7 @@ import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
 import { withOpeningLap } from './opening-lap.ts';
 import { stepGoals, withActionDefaults } from './plan-actions.ts';
+import { largeValuesOf } from './plan-large-values.ts';
 import { planNodes } from './plan-nodes.ts';
 import { workloadOf } from './plan-workload.ts';
 import { refuseImpossible } from './refuse-impossible.ts';
@@ -121,6 +122,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       // The built-in simulator checks Raft's invariants inside the nodes instead.
       ...(environment.epochMs === undefined && raftClaimOf(system, nodes)),
       ...added,
+      ...largeValuesOf(test, added),
       ...callsOf(workload, recovery, added),
       ...(canShowFailover({ ...planned, nodes }) && { failoverTimeoutMs }),
       ...(environment.attached !== undefined && { isAttached: true }),

@@ -23,6 +23,8 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   readonly addedWarmUpMs?: number;
   /** The nodes with `syncsLater`, if the test has power losses. Versions up to 0.4.0 did not store them. */
   readonly unsyncedNodes?: readonly string[];
+  /** The size to which the values of some keys were padded. */
+  readonly largeValueBytes?: number;
   /** Some nodes declare that they implement Raft. */
   readonly declaresRaft?: true;
   /** The system is built in or bundled, and is held to Raft's rules as far as its messages can be read. */

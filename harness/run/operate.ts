@@ -8,6 +8,7 @@ import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, Node } from '../core/environment.ts';
 import { diskTimeoutMs } from '../core/process/lossy-disk.ts';
 import { clientNodes } from '../core/roles.ts';
+import type { Client } from '../core/system.ts';
 import { rolesOf, systemOfNode } from '../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime } from '../core/time/run-time.ts';
@@ -17,6 +18,7 @@ import { type OpGenerator } from './generator/generator.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
 import { RefusedCalls } from './interpreter/refused-calls.ts';
 import { stoppedCalls } from './interpreter/stopped-calls.ts';
+import { paddingClient } from './large-values/padding-client.ts';
 import { findLeaders } from './leaders/find-leaders.ts';
 import { mayHaveLeader } from './leaders/may-have-leader.ts';
 import { WriteEvidence } from './leaders/write-evidence.ts';
@@ -145,7 +147,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
       openClient: (thread, _process, signal) => {
         const node = nodesByName.get(nodeOf(thread));
         if (node === undefined) throw new Error(`thread ${thread} has no node`);
-        return plan.system.openClient(node, signal, plan.workload.object);
+        return openClient(plan, node, signal);
       },
       nemesis: plan.waitForResume ? resumingLate(nemesis, time) : nemesis,
       nemesisTimeoutMs:
@@ -179,6 +181,16 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     const logged = exceptions.collect(reader, state.exits);
     if (logged.length > 0) state.seen.loggedExceptions = logged;
   }
+}
+
+function openClient(
+  { system, workload, summary }: TestPlan,
+  node: Node,
+  signal: AbortSignal,
+): Promise<Client> {
+  const opened = system.openClient(node, signal, workload.object);
+  const { largeValueBytes: bytes } = summary;
+  return bytes === undefined ? opened : opened.then((client) => paddingClient(client, bytes));
 }
 
 function generatorOf(

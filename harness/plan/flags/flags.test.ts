@@ -119,6 +119,7 @@ const flags: Readonly<
   'client-port': place,
   yes: elsewhere,
   keep: ['--env docker --keep', { keep: true, docker: { keep: true } }],
+  'large-value-bytes': ['--large-value-bytes 70000', { largeValueBytes: 70_000 }],
   'avoid-refusals': ['--avoid-refusals', { avoidRefusals: true }],
   'wait-for-resume': ['--wait-for-resume', { waitForResume: true }],
   'first-start-loss': [

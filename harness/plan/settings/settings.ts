@@ -4,6 +4,7 @@
 import { shardCount } from '../../../cluster/built-in/sharding/shards.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import type { SystemDefinition } from '../../core/system.ts';
+import { valueBytesRange } from '../../run/large-values/large-keys.ts';
 import { additionList, testVersion } from '../additions/value-types.ts';
 import { requiredLevels } from '../checks/require-level.ts';
 import * as scope from './scopes.ts';
@@ -263,6 +264,13 @@ const clients = {
     type: type.boolean,
     help: 'send half of the reads to retired keys, to detect data loss',
     usedBy: [scope.registerWorkloads],
+  },
+  largeValueBytes: {
+    flag: 'large-value-bytes',
+    type: type.integer(valueBytesRange.min, valueBytesRange.max),
+    help: 'after the warm-up, also write values of this size, up to 5 MB in all',
+    link: 'workloads.md#large-values',
+    usedBy: [scope.rejectedOutside('workload `register`, adapters with `maxValueBytes`')],
   },
   skipCalls: {
     flag: 'skip-calls',

@@ -26,6 +26,7 @@ export interface ScheduleOptions extends Pick<PlannedAdditions, 'additions'> {
   readonly outages?: OutageOptions | undefined;
   /** Operations per second of all clients together. */
   readonly rate: number;
+  readonly largeValueBytes?: number;
   /** The length of the warm-up and the faults together. The other phases come after it. */
   readonly timeLimitMs: number;
   readonly warmUpMs: number;

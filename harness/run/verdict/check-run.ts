@@ -35,6 +35,7 @@ import { judgeActions } from './judge-actions.ts';
 import { eventsOfControl, judgeControl } from './judge-control.ts';
 import { harmlessEvents } from './judge-events.ts';
 import { judgeFailover } from './judge-failover.ts';
+import { judgeLargeValues, withSizes } from './judge-large-values.ts';
 import { judgeLogs } from './judge-logs.ts';
 import { judgeMajority } from './judge-majority.ts';
 import { judgeRaft } from './judge-raft.ts';
@@ -159,23 +160,26 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   if (assertions)
     judgements.push(selfCounted(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
   const failover = judgeFailover(run, leaderLines);
+  const large = judgeLargeValues(run);
   judgements.push(
     asOneCheck('stats', await check(stats()), served),
-    withItems(
-      asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served),
-      failover.items,
-    ),
+    withItems(asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served), [
+      ...failover.items,
+      ...large.items,
+    ]),
     ...[...groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
   );
   const { messageCounts, control } = checks;
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
   if (costs) judgements.push(asOneCheck('costs', costs, checked));
   judgements.push(...judgeControl(run, judgements));
-  const result = addUpJudgements(judgements, [
+  const sized = judgements.map((each) => withSizes(each, run));
+  const result = addUpJudgements(sized, [
     ...(raft.events ?? []),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
     ...failover.events,
+    ...large.events,
     ...harmlessEvents(
       run,
       leaderLines.some(({ node }) => node !== undefined),

@@ -114,6 +114,17 @@ export const unreadKeys = {
   },
 } as const satisfies Excuse;
 
+export const uncheckedLargeValues = {
+  id: 'unchecked-large-values',
+  effect: 'valid',
+  text: {
+    what: 'Large values that were refused, or could not be read back',
+    nodes: 'Every node',
+    howLong: 'The whole run',
+    why: 'A store may limit the size of a value, or of its data.',
+  },
+} as const satisfies Excuse;
+
 export const unshownReplication = {
   id: 'unshown-replication',
   effect: 'valid',
@@ -268,6 +279,7 @@ export const gapExcuses: readonly Excuse[] = [
   unshownReplication,
   unaimedFault,
   unreadKeys,
+  uncheckedLargeValues,
   recurringExits,
   turnedOff,
   unseenRaft,
@@ -285,6 +297,7 @@ export const listedExcuses = [
   loggedException,
   unknownLeader,
   unreadKeys,
+  uncheckedLargeValues,
   recurringExits,
   turnedOff,
   controlViolation,

@@ -36,6 +36,7 @@ export const drawnSettings = [
   'finalTimeoutMs',
   'values',
   'opsPerKey',
+  'largeValueBytes',
   'settings',
   'skipCalls',
   'waitForResume',

@@ -67,6 +67,7 @@ function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnS
     (search.nodes === undefined || String(drawn.nodes) === String(search.nodes)) &&
     (drawn.maxOutageMs ?? 0) <= (search.maxOutageMs ?? Infinity) &&
     (drawn.faultCalls?.includes(awaitWriteCall) !== true || !isPacedByUser(search)) &&
+    (drawn.largeValueBytes ?? 0) <= (search.largeValueBytes ?? 0) &&
     (drawn.followLeader !== true || search.canFollowLeader === true) &&
     (drawn.keepConnections !== true || mayKeepConnections(search, workload)) &&
     skipCalls.every((f) => workload.skippableCalls?.includes(f)) &&

@@ -46,6 +46,8 @@ export interface StoreSearch {
   readonly settings?: Readonly<Record<string, readonly string[]>>;
   /** Its clients can switch to other nodes, and no guarantee depends on which node they use. */
   readonly canFollowLeader?: boolean;
+  /** The size of the values in the opening's trial with large ones. Absent if it has no such trial. */
+  readonly largeValueBytes?: number;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
   /** It has forbidden log lines, which a killed node may still hold in a buffer. */

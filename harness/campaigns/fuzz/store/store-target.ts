@@ -20,6 +20,7 @@ import { drawTest } from './draw-test.ts';
 import { ignoredOptionWarnings } from './ignored-options.ts';
 import { keptTests } from './kept-seeds.ts';
 import type { OpeningSearch } from './opening/aims.ts';
+import { withLargeValues } from './opening/large-values.ts';
 import { firstTest, laterTests, maxOpeningTests, withParts } from './opening/opening-tests.ts';
 import { recallOrMeasure } from './recall-or-measure.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
@@ -52,7 +53,7 @@ export async function storeTarget(
     ...(system.raft && { raft: true }),
   }));
   const search = {
-    ...searched,
+    ...(await withLargeValues(searched, example.system.maxValueBytes)),
     nodeNames: example.summary.nodes,
     roles,
     hasFixedPrimary: example.system.hasFixedPrimary === true,

@@ -19,13 +19,13 @@ import {
 const installMs = 1_500;
 
 /** Undefined if the campaign lacks the fault, or the user has named its targets. */
-function aimAt(search: OpeningSearch, fault: string, value: Json): Aim | undefined {
+export function aimAt(search: OpeningSearch, fault: string, value: Json): Aim | undefined {
   const isFree = (search.targeted?.[fault] ?? [fault]).includes(fault);
   return isFree && search.faults.includes(fault) ? { entry: fault, value } : undefined;
 }
 
-function cutOff(search: OpeningSearch, node: NodeName): Aim | undefined {
-  return aimAt(search, 'partition', [[node], search.nodeNames.filter((name) => name !== node)]);
+export function cutOff(search: OpeningSearch, ...nodes: NodeName[]): Aim | undefined {
+  return aimAt(search, 'partition', [nodes, search.nodeNames.filter((name) => !nodes.includes(name))]);
 }
 
 /** Empty if the store cannot transfer its leadership. */

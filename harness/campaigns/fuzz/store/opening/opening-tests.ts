@@ -86,13 +86,14 @@ export function laterTests(search: OpeningSearch, { index, count }: Shard = whol
     const script = write(search);
     if (script.steps.length === 0 && script.storm === undefined) return [];
     const workload = chooseWorkload(search, script, used);
-    used.push(workload);
+    // A part with a load of its own takes no turn from a workload.
+    if (script.load === undefined) used.push(workload);
     // Shards may measure different timings, and so leave out different parts. A part's number is the same for all.
     return (number + 1) % count === index - 1 ? { ...part, script, workload, seed: laterSeeds + number } : [];
   });
   const isExpensive = (search.stretch ?? 1) > 1;
-  const needsOwnCluster = ({ storm, hasSmallThresholds, settings }: Script): boolean =>
-    storm !== undefined || hasSmallThresholds === true || settings !== undefined;
+  const needsOwnCluster = ({ storm, hasSmallThresholds, settings, load }: Script): boolean =>
+    storm !== undefined || hasSmallThresholds === true || settings !== undefined || load !== undefined;
   const groups = groupBy(parts, ({ seed, script, aimsAt }) =>
     isExpensive && !needsOwnCluster(script) && aimsAt === undefined ? 'shared' : seed,
   );
@@ -136,6 +137,7 @@ function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: num
     rate: Math.round(
       Math.min(rates.max, Math.max(...scripts.map(({ minRate = rates.min }) => minRate), rate)),
     ),
+    ...scripts[0]?.load,
   };
 }
 

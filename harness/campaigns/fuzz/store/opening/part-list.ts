@@ -4,6 +4,7 @@ import { type Situation, situationNames } from '../../../../../checkers/raft/sit
 import { isHeldToRaft } from '../../../../run/raft/raft-roles.ts';
 import { affordableElections } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
+import { largeValues } from './large-values.ts';
 import * as meeting from './meeting-parts.ts';
 import * as parts from './parts.ts';
 
@@ -51,6 +52,7 @@ export const laterParts: readonly Part[] = [
   { number: 3, name: 'disk errors', script: parts.diskErrors },
   { number: 31, name: 'lagging follower', script: only(failsOver, parts.laggingFollower) },
   { number: 4, name: 'small thresholds and catching up', script: parts.smallThresholds },
+  { number: 34, name: 'large values', script: largeValues },
   moreStorms(32, 20, parts.storms('smallest', 'light')),
   {
     number: 19,

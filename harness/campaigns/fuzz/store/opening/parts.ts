@@ -5,6 +5,7 @@ import { awaitWriteCall } from '../../../../run/await-write.ts';
 import { stormFault } from '../../../../run/nemesis/storm/conditions.ts';
 import { smallestOf } from '../draw-combination.ts';
 import { affordableMs, assumedTiming } from '../draw-load.ts';
+import type { DrawnSettings } from '../draw-test.ts';
 import { isPacedByUser } from '../search-space.ts';
 import type { StormLoad } from '../storm-trial.ts';
 import { canHaveTheme, stormFaults } from '../trial-themes.ts';
@@ -46,6 +47,8 @@ export interface Script {
   readonly hasSmallThresholds?: boolean;
   /** These settings have these values. */
   readonly settings?: Readonly<Record<string, string>>;
+  /** These take the place of the test settings that the opening would choose. */
+  readonly load?: DrawnSettings;
   readonly concurrency?: number;
   readonly minRate?: number;
   readonly opTimeoutMs?: number;
@@ -56,7 +59,7 @@ export interface Script {
 
 /** A power loss destroys all that a kill does, and also what was written but not synced. */
 const losses = ['power', 'kill'];
-const crashes = ['kill', 'power', 'terminate'];
+export const crashes = ['kill', 'power', 'terminate'];
 /** A node that goes silent takes longest to detect, and a power loss also shows a restart. */
 const measuringFaults = ['power', 'pause', 'freeze', 'kill', 'terminate', 'partition'];
 /** Their last reads show every write. */

@@ -1,0 +1,73 @@
+// The part of the opening with large values. No other trial has them, since they can triple what a store costs.
+
+import type { NodeName } from '../../../../core/environment.ts';
+import { UsageError } from '../../../../core/errors.ts';
+import { planConfig } from '../../../../plan/plan-config.ts';
+import { awaitWriteCall } from '../../../../run/await-write.ts';
+import { largeValueCount } from '../../../../run/large-values/large-keys.ts';
+import { assumedTiming } from '../draw-load.ts';
+import { trialConfig } from '../draw-test.ts';
+import type { StoreSearch } from '../search-space.ts';
+import { type Aim, atAll, atFollower, firstAim, type OpeningSearch } from './aims.ts';
+import { aimAt, cutOff } from './meeting-parts.ts';
+import { awaitMajority, briefMs, crashes, type Script, type Step, strike } from './parts.ts';
+
+/** Below the limits that stores commonly have for one value, such as 512 KiB. */
+const preferredBytes = 400 * 1024;
+/** Long enough to pass all values from a client to the leader, and on to a follower. */
+const transferMs = 1_000;
+
+/** Adds the size of the values, or else the reason why the campaign cannot have them although its store can. */
+export async function withLargeValues(
+  search: StoreSearch,
+  maxValueBytes: number | undefined,
+): Promise<StoreSearch> {
+  const workload = search.workloads.find(({ name }) => name === 'register');
+  if (maxValueBytes === undefined || workload === undefined) return search;
+  const largeValueBytes = Math.min(preferredBytes, maxValueBytes);
+  try {
+    await planConfig(
+      trialConfig(search, workload, 0, { nodes: search.nodes ?? 3, nemesis: ['none'], largeValueBytes }),
+    );
+    return { ...search, largeValueBytes };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const omission = { kind: 'other', name: 'large values', why: error.message } as const;
+    return { ...search, leftOut: [...(search.leftOut ?? []), omission] };
+  }
+}
+
+export function largeValues(search: OpeningSearch): Script {
+  const { largeValueBytes, timing = assumedTiming } = search;
+  if (largeValueBytes === undefined) return { steps: [] };
+  const writingMs = Math.round(transferMs + 2 * largeValueCount(largeValueBytes) * timing.latencyMs);
+  const restart = strike(firstAim(search, crashes, atAll), briefMs);
+  return {
+    steps: [...withFollowerAway(search, [awaitWriteCall, writingMs]), ...restart],
+    workloads: ['register'],
+    opTimeoutMs: 2 * transferMs,
+    // Some stores rewrite all of their data on each write.
+    load: { largeValueBytes, rate: 20 },
+  };
+}
+
+/**
+ * The node is chosen by name, so that the second fault can spare it. It returns as a follower even if it led. It is the first node,
+ * because the values are read back through that one.
+ */
+function withFollowerAway(search: OpeningSearch, writing: readonly Step[]): readonly Step[] {
+  const { nodeNames, roles, timing, declaresMajority } = search;
+  if (nodeNames.length < 3 || roles.length > 1) return writing;
+  const mayFailOver = timing?.failoverMs !== undefined || declaresMajority === true;
+  const away = mayFailOver ? takeAway(search, nodeNames.slice(0, 1)) : firstAim(search, crashes, atFollower);
+  if (away === undefined) return writing;
+  const minority = nodeNames.slice(Math.floor(nodeNames.length / 2) + 1);
+  const others = mayFailOver ? takeAway(search, minority) : undefined;
+  return [...strike(away, ...writing), transferMs, ...strike(others, awaitMajority)];
+}
+
+function takeAway(search: OpeningSearch, nodes: readonly NodeName[]): Aim | undefined {
+  return (
+    firstAim(search, crashes, (_, fault) => aimAt(search, fault, [...nodes])) ?? cutOff(search, ...nodes)
+  );
+}

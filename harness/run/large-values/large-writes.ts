@@ -1,0 +1,62 @@
+// Writes the large values in a row, as soon as the store accepts writes in the main phase.
+
+import type { Op } from '../../../checkers/history/operation.ts';
+import { type Context, type Thread, type Wrapper, wrapper } from '../generator/generator.ts';
+import { marked } from '../generator/marks.ts';
+import { isLargeKey, largeKey } from './large-keys.ts';
+
+/** One failure may be due to a change of leader. This many in a row, each right after a small write has succeeded, are due to the size. */
+const maxFailures = 3;
+
+interface State {
+  readonly isMain: boolean;
+  /** A fault is being injected or healed. */
+  readonly isNemesisBusy: boolean;
+  /** The thread that writes next. Its last write has succeeded, so its node accepts writes. */
+  readonly writer?: Thread | undefined;
+  readonly isWriting: boolean;
+  readonly attempts: number;
+  /** How many values the store may hold. */
+  readonly written: number;
+  readonly failures: number;
+}
+
+/** It needs all events. The calls come on top of the inner generator's, which never sees them. */
+export function withLargeWrites(count: number): Wrapper {
+  return wrapper<State>(
+    { isMain: false, isNemesisBusy: false, isWriting: false, attempts: 0, written: 0, failures: 0 },
+    {
+      next(self, context) {
+        const { isMain, isNemesisBusy, isWriting, writer: thread, written, failures } = self.state;
+        const isDue = isMain && !isNemesisBusy && !isWriting && written < count && failures < maxFailures;
+        if (!isDue || thread === undefined || !context.free.includes(thread))
+          return self.pass(self.inner.next(context));
+        const attempts = self.state.attempts + 1;
+        const call = { f: 'write', key: largeKey(attempts), value: attempts };
+        const rest = self.around(self.inner, { ...self.state, attempts, isWriting: true });
+        return marked({ kind: 'op', op: { time: context.time, thread, call }, rest }, 'write-once');
+      },
+      update(self, context, event) {
+        const inner = isLargeKey(event.key) ? self.inner : self.inner.update(context, event);
+        return self.around(inner, stateAfter(self.state, context, event));
+      },
+    },
+  );
+}
+
+function stateAfter(state: State, context: Context, { process, type, f, key, value }: Op): State {
+  if (process === 'nemesis') {
+    const isMain = f === 'phase' && type === 'invoke' ? value === 'main' : state.isMain;
+    return { ...state, isMain, isNemesisBusy: type === 'invoke', writer: undefined };
+  }
+  if (type === 'invoke' || f === 'read') return state;
+  const writer = type === 'ok' ? context.threadOf(process) : undefined;
+  if (!isLargeKey(key)) return writer === undefined ? state : { ...state, writer };
+  return {
+    ...state,
+    writer,
+    isWriting: false,
+    written: type === 'fail' ? state.written : state.written + 1,
+    failures: type === 'ok' ? 0 : state.failures + 1,
+  };
+}
