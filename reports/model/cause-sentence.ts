@@ -5,6 +5,7 @@ import { isOnlyMissing } from '../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import { faultSpans, phases } from '../../checkers/faults/fault-spans.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
+import { sizesClause } from '../../harness/run/large-values/large-keys.ts';
 import { safeLine } from '../text/safe-text.ts';
 import { faultSteps, type TimedStep } from './fault-steps.ts';
 import { operationSteps, wrongResultAt } from './operation-steps.ts';
@@ -22,7 +23,8 @@ export function causeSentence(
   const faults = faultSteps(run, since, until, counterexample.operations);
   const heals = faults.flatMap(({ at, isHeal }) => (isHeal ? at : [])).sort((a, b) => a - b);
   const steps = [...faults, ...operationSteps(run.history, counterexample, heals)];
-  return `${stepsText(steps)}: ${violationNoun(counterexample)}`;
+  const sizes = sizesClause(run.plan, run.history);
+  return `${stepsText(steps)}: ${violationNoun(counterexample)}${sizes === undefined ? '' : `; ${sizes}`}`;
 }
 
 /** Whether a sentence of `why` has the operations of this counterexample. */
