@@ -48,6 +48,7 @@ export interface StoreSearch {
   readonly canFollowLeader?: boolean;
   /** The size of the values in the opening's trial with large ones. Absent if it has no such trial. */
   readonly largeValueBytes?: number;
+  readonly deletesRegisters?: boolean;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
   /** It has forbidden log lines, which a killed node may still hold in a buffer. */
