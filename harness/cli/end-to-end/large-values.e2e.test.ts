@@ -1,0 +1,62 @@
+// Stores with large values and large snapshots, in simulated time.
+
+import { cp, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { overflow } from '../../core/traffic-tap.ts';
+import type { Verdict } from '../../run/finished-run.ts';
+import { workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
+
+const canSimulate = process.platform === 'linux';
+if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux only\n');
+
+/** Returns the verdict of the stored run, which must be that of the test. */
+async function test(store: string, habit: string, more: string) {
+  await using place = await workplace();
+  await cp(join(import.meta.dirname, 'testdata', store), place.path, { recursive: true });
+  const flags = `--system ./store.mjs --env sim --without rerun,laps --rate 20 --seed 1 --warm-up 1s --time-limit 3s --nemesis kill ${more}`;
+  const { exitCode } = await place.startWith({ HABIT: habit }, 'test', 'register', ...flags.split(' '));
+  expect((await runIn(place.path, ['check', 'faultline-runs/latest'])).exitCode).toBe(exitCode);
+  const saved = await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8');
+  return (JSON.parse(saved) as { verdict: Verdict }).verdict;
+}
+
+describe.skipIf(!canSimulate)('large values', { timeout: 300_000 }, () => {
+  const flags = '--nodes 1 --large-value-bytes 409600 --fault-calls [[2200,"kill",["n1"]],[2600,"start"]]';
+  const itemOf = ({ checklist }: Verdict) => checklist?.find(({ name }) => name === 'large values');
+
+  it('count as checked once they are read back', async () => {
+    const verdict = await test('large-values', 'stores', flags);
+    expect(verdict.sentence).toMatch(/^VALID/);
+    expect(itemOf(verdict)).toMatchObject({ status: 'met', evidence: { count: 12 } });
+  });
+
+  it('are a violation if they come back damaged', async () => {
+    const { sentence } = await test('large-values', 'truncates', flags);
+    expect(sentence).toMatch(/^INVALID.*damaged: 65,536 bytes long.*12 values of 400 KiB \(4.9 MB in all\)/);
+  });
+
+  it('are not checked if the store refuses them', async () => {
+    const verdict = await test('large-values', 'refuses', flags);
+    expect(verdict.sentence).toMatch(/^VALID/);
+    expect(itemOf(verdict)).toBeUndefined();
+    const event = verdict.excused?.find(({ signature }) => signature === 'large values');
+    expect(event?.reason).toMatch(/accepted no value of 400 KiB.*too large/);
+  });
+});
+
+describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {
+  const flags = '--nodes 3 --final-timeout 3s --fault-calls [[1500,"kill",["n2"]],[2600,"start"]]';
+
+  it('is a violation if it is resent for ever', async () => {
+    const { sentence } = await test('resending', 'drops', flags);
+    expect(sentence).toMatch(/^INVALID: n2 did not catch up.* MB were sent to it in vain/);
+  });
+
+  it('is recorded although more is sent at once than the tap holds', async () => {
+    const verdict = await test('resending', 'burst', flags);
+    expect(verdict.sentence).toMatch(/^VALID/);
+    expect(JSON.stringify(verdict)).not.toContain(overflow.reason);
+  });
+});
