@@ -119,7 +119,10 @@ const flags: Readonly<
   'client-port': place,
   yes: elsewhere,
   keep: ['--env docker --keep', { keep: true, docker: { keep: true } }],
-  'large-value-bytes': ['--large-value-bytes 70000', { largeValueBytes: 70_000 }],
+  'large-value-bytes': [
+    '--env docker --system etcd --large-value-bytes 70000',
+    { summary: { largeValueBytes: 70_000 } },
+  ],
   'avoid-refusals': ['--avoid-refusals', { avoidRefusals: true }],
   'wait-for-resume': ['--wait-for-resume', { waitForResume: true }],
   'first-start-loss': [

@@ -1,4 +1,4 @@
-// Tells a follower that is stuck in a loop with its leader from one that waits for a timer, by the bytes that it is sent in vain. Pure.
+// Tells a follower that is stuck in a loop with its leader from one that waits for a timer, by the bytes that it is sent in vain.
 
 import type { RaftEvent } from '../../../checkers/raft/events.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';

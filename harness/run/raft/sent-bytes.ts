@@ -1,4 +1,4 @@
-// Counts the bytes that each node is sent by the others, whether or not they can be decoded. Pure.
+// Counts the bytes that each node is sent by the others, whether or not they can be decoded.
 
 import type { NodeName } from '../../core/environment.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
