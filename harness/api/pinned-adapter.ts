@@ -35,7 +35,7 @@ export interface PinnedFields<Connection = StoreNode> extends PinnedNodeFields {
     | { method(connection: Connection, key: string, signal: AbortSignal): unknown }['method']
     | boolean;
   /**
-   * The size of the largest value that the store accepts. In one trial of a campaign, `write` and `cas` then get ASCII strings of up to
+   * The size of the largest value that the store accepts. In one trial of a campaign, `write` then gets ASCII strings of up to
    * this many bytes in place of integers, and `read` must return them unchanged.
    */
   readonly maxValueBytes?: number;

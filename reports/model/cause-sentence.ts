@@ -6,6 +6,7 @@ import type { Counterexample, ViolationShape } from '../../checkers/counterexamp
 import { faultSpans, phases } from '../../checkers/faults/fault-spans.ts';
 import { cameBack, missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
+import { sizesClause } from '../../harness/run/large-values/large-keys.ts';
 import { safeLine } from '../text/safe-text.ts';
 import { faultSteps, type TimedStep } from './fault-steps.ts';
 import { operationSteps, wrongResultAt } from './operation-steps.ts';
@@ -23,7 +24,8 @@ export function causeSentence(
   const faults = faultSteps(run, since, until, counterexample.operations);
   const heals = faults.flatMap(({ at, isHeal }) => (isHeal ? at : [])).sort((a, b) => a - b);
   const steps = [...faults, ...operationSteps(run.history, counterexample, heals)];
-  return `${stepsText(steps)}: ${violationNoun(counterexample)}`;
+  const sizes = sizesClause(run.plan, run.history);
+  return `${stepsText(steps)}: ${violationNoun(counterexample)}${sizes === undefined ? '' : `; ${sizes}`}`;
 }
 
 /** Whether a sentence of `why` has the operations of this counterexample. */

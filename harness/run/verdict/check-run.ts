@@ -36,6 +36,7 @@ import { eventsOfControl, judgeControl } from './judge-control.ts';
 import { harmlessEvents } from './judge-events.ts';
 import { judgeFailover } from './judge-failover.ts';
 import { judgeIdleReads } from './judge-idle-reads.ts';
+import { judgeLargeValues, withSizes } from './judge-large-values.ts';
 import { judgeLogs } from './judge-logs.ts';
 import { judgeMajority } from './judge-majority.ts';
 import { judgeRaft } from './judge-raft.ts';
@@ -163,25 +164,27 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   if (assertions)
     judgements.push(selfCounted(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
   const failover = judgeFailover(run, leaderLines);
+  const large = judgeLargeValues(run);
   judgements.push(
     asOneCheck('stats', await check(stats()), served),
-    withItems(
-      asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served),
-      failover.items,
-    ),
+    withItems(asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served), [
+      ...failover.items,
+      ...large.items,
+    ]),
     ...[...groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
   );
   const { messageCounts, control } = checks;
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
   if (costs) judgements.push(asOneCheck('costs', costs, checked));
   judgements.push(...judgeControl(run, judgements));
-  const described = judgements.map((each) => withActivity(each, checks.raftFindings));
+  const described = judgements.map((each) => withSizes(withActivity(each, checks.raftFindings), run));
   const result = addUpJudgements(described, [
     ...(raft.events ?? []),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
     ...(idleReads.events ?? []),
     ...failover.events,
+    ...large.events,
     ...harmlessEvents(
       run,
       leaderLines.some(({ node }) => node !== undefined),

@@ -125,6 +125,18 @@ export const unreadKeys = {
   },
 } as const satisfies Excuse;
 
+export const uncheckedLargeValues = {
+  id: 'unchecked-large-values',
+  level: 'warning',
+  effect: 'valid',
+  text: {
+    what: 'Large values that were refused, or could not be read back',
+    nodes: 'Every node',
+    howLong: 'The whole run',
+    why: 'A store may limit the size of a value, or of its data.',
+  },
+} as const satisfies Excuse;
+
 export const unshownReplication = {
   id: 'unshown-replication',
   level: 'warning',
@@ -295,6 +307,7 @@ export const gapExcuses: readonly Excuse[] = [
   unshownReplication,
   unaimedFault,
   unreadKeys,
+  uncheckedLargeValues,
   recurringExits,
   turnedOff,
   unseenRaft,
@@ -312,6 +325,7 @@ export const listedExcuses = [
   loggedException,
   unknownLeader,
   unreadKeys,
+  uncheckedLargeValues,
   recurringExits,
   turnedOff,
   controlViolation,

@@ -48,6 +48,8 @@ export interface StoreSearch {
   readonly settings?: Readonly<Record<string, readonly string[]>>;
   /** Its clients can switch to other nodes, and no guarantee depends on which node they use. */
   readonly canFollowLeader?: boolean;
+  /** The size of the values in the opening's trial with large ones. Absent if it has no such trial. */
+  readonly largeValueBytes?: number;
   readonly deletesRegisters?: boolean;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;

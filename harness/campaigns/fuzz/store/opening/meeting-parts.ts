@@ -17,8 +17,8 @@ import {
 /** Long enough for a node to install a snapshot. */
 const installMs = 1_500;
 
-function cutOff(search: OpeningSearch, node: NodeName): Aim | undefined {
-  return aimAt(search, 'partition', [[node], search.nodeNames.filter((name) => name !== node)]);
+export function cutOff(search: OpeningSearch, ...nodes: NodeName[]): Aim | undefined {
+  return aimAt(search, 'partition', [nodes, search.nodeNames.filter((name) => !nodes.includes(name))]);
 }
 
 /** Empty if the store cannot transfer its leadership. */

@@ -91,8 +91,8 @@ export function laterTests(search: OpeningSearch, { index, count }: Shard = whol
     return (number + 1) % count === index - 1 ? { ...part, script, workload, seed: laterSeeds + number } : [];
   });
   const isExpensive = (search.stretch ?? 1) > 1;
-  const needsOwnCluster = ({ storm, hasSmallThresholds, settings }: Script): boolean =>
-    storm !== undefined || hasSmallThresholds === true || settings !== undefined;
+  const needsOwnCluster = ({ storm, hasSmallThresholds, settings, load }: Script): boolean =>
+    storm !== undefined || hasSmallThresholds === true || settings !== undefined || load !== undefined;
   const groups = groupBy(parts, ({ seed, script, aimsAt }) =>
     isExpensive && !needsOwnCluster(script) && aimsAt === undefined ? 'shared' : seed,
   );
@@ -136,6 +136,7 @@ function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: num
     rate: Math.round(
       Math.min(rates.max, Math.max(...scripts.map(({ minRate = rates.min }) => minRate), rate)),
     ),
+    ...scripts[0]?.load,
   };
 }
 
