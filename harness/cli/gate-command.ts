@@ -142,9 +142,9 @@ function report(
 ): number {
   const document = gateDocument(verdict, directory);
   const next =
-    signal === undefined
-      ? document.next && commandOnLatest(args, 'why')
-      : commandOnLatest(args, 'gate', '--resume');
+    document.next === undefined
+      ? signal && commandOnLatest(args, 'gate', '--resume')
+      : commandOnLatest(args, 'why');
   if (args.json) printJson(printedGate(directory));
   else printDocument({ ...document, next }, printed);
   reportToGithub(verdict, directory);

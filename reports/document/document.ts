@@ -46,6 +46,7 @@ export type DocumentSection = Readonly<{ id: string; title: string; blocks: Bloc
 export interface TestRow {
   /** Unique within the document. */
   readonly id: string;
+  readonly isCampaign?: boolean;
   readonly look: Look;
   readonly name: string;
   /** Such as `sim: partition, kill`. */
@@ -123,8 +124,14 @@ export function adviceLines({ advice }: Document): readonly string[] {
 
 /** What the text formats show below the list of tests. */
 export function textSections({ tests, answer, warnings }: Document): readonly DocumentSection[] {
+  // Each section has its own limit, so many failed tests hide no finding.
+  const failuresOf = (isOfCampaign: boolean): Blocks =>
+    failedFirst(tests).flatMap(({ isCampaign = false, failures }) =>
+      isCampaign === isOfCampaign ? failures : [],
+    );
   return [
-    { id: 'failures', title: 'Failures', blocks: failedFirst(tests).flatMap(({ failures }) => failures) },
+    { id: 'failures', title: 'Failures', blocks: failuresOf(false) },
+    { id: 'findings', title: 'Found by fuzzing', blocks: failuresOf(true) },
     ...answer,
     { id: 'warnings', title: 'Warnings', blocks: [{ kind: 'list', rows: warnings }] },
   ];

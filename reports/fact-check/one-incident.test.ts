@@ -61,7 +61,7 @@ function expectOneIncident(run: TestRun): void {
   const summary = String(markdownReport.render(run)[0]?.content);
   for (const text of [page, terminal, summary]) {
     expect(own, label).toEqual(expect.arrayContaining(numbersIn(text)));
-    expect(text.match(/Faults (?:at|during)/g), label).toHaveLength(1);
+    expect(text.match(/Faults (?:at|during|from)/g), label).toHaveLength(1);
   }
 
   const marked = numbersIn(textOf(nodeLogs(view)?.markup));

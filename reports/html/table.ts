@@ -40,7 +40,7 @@ export function table(
 ${omitted > 0 ? html`<p class="quiet">${countText(omitted)} more rows are not shown.</p>` : undefined}`;
 }
 
-export function titleOf(column: Column = ''): string {
+function titleOf(column: Column = ''): string {
   return typeof column === 'string' ? column : column.title;
 }
 

@@ -76,12 +76,17 @@ export function violationSections(
   const { title, lines } = details(isWhole);
   const sentence = (line: string) =>
     asSentence(safeLine(shortened(withOperationNumbers(line, run.history), maxLineLength)));
+  const isLostWrite = incidentOf(run.history, counterexample).act === 'acknowledged the write';
   const sections: [ViolationSection['name'], string, readonly string[]][] = [
     ['observed', 'Observed', counterexample.observed],
     ['reasons', reasonsTitle, counterexample.because],
     ['mentioned', 'Other operations mentioned', mentionedOperations(counterexample, run.history)],
     ['details', title, lines],
-    ['faults', 'Faults at that time', faultLines(run, counterexample)],
+    [
+      'faults',
+      isLostWrite ? 'Faults from the write on' : 'Faults at that time',
+      faultLines(run, counterexample),
+    ],
     ['nodes', 'Node states', describeNodeStates(run.history, counterexample, states)],
     ['causes', 'Possible causes (guesses, not tested)', hypotheses(run, counterexample, states)],
   ];

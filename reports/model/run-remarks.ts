@@ -4,6 +4,7 @@ import { ignoredIn, ignoredLine } from '../../checkers/ignored.ts';
 import { levelOfGap, type Remark, textsAt } from '../../checkers/remark.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { levelOf } from '../../harness/run/verdict/excuses.ts';
+import { idleNodesWords } from '../../harness/run/verdict/idle-nodes.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { answerTimes } from './availability.ts';
 import { asSentence } from './describe-violation.ts';
@@ -23,16 +24,21 @@ export function runWarnings(run: TestRun, max = 200): readonly string[] {
     ...[thinEvidence(run), partialHistory(run), unconnectedNodes(run)].flat(),
     ...textsAt('warning', runGaps(run)),
     ...excusedWarnings(excused.filter((event) => !event.exception || !sentence.includes(event.sentence))),
-    ...(run.notes ?? []).filter((note) => !answerNotes(run).includes(note)),
+    ...(run.notes ?? []).filter((note) => !answerNotes(run).includes(note) && !isDetail(note)),
   ];
   const more = all.length > max ? [`and ${all.length - max} more, which --json lists`] : [];
   return [...all.slice(0, max), ...more].map((text) => asSentence(safeLine(shortened(text, 1_000))));
 }
 
-/** The notes that continue the verdict. All others are warnings. */
+/** The notes that continue the verdict. Any other is a warning, unless `isDetail` says otherwise. */
 export function answerNotes(run: TestRun): readonly string[] {
   const continuations = [reproducibleNote, run.watched?.explanation?.sentence];
   return (run.notes ?? []).filter((note) => isImported(run) || continuations.includes(note));
+}
+
+/** In many correct stores, followers never serve. */
+function isDetail(note: string): boolean {
+  return note.includes(idleNodesWords);
 }
 
 /** What the run did not check. */
@@ -49,6 +55,7 @@ export function runGaps(run: TestRun): readonly Remark[] {
         text: `Requested but never applied: ${name}`,
       }),
     ),
+    ...(run.notes ?? []).filter(isDetail).map((text): Remark => ({ level: 'detail', text })),
     // What a reader has left out may also explain a violation.
     ...ignoredLines(run).map((line): Remark => ({ level: 'warning', text: `Not checked: ${line}` })),
   ];

@@ -85,7 +85,7 @@ it('shows a loss at its acknowledgment, and nothing of an earlier stale read', a
   const quiet = Array.from({ length: 20 }, () => 'n1 read x 2');
   const loss = ['n1 write y 1', kill('n2'), 'n3 write y 2', start('n2'), ...quiet, 'n1 cas y [1,3]'];
   const run = await scriptedRun([...stale, ...loss]);
-  expect(terminalSummary(run, terminal)).toMatch(/Faults at that time: Kill: n2(?!.*Partition)/);
+  expect(terminalSummary(run, terminal)).toMatch(/Faults from the write on: Kill: n2(?!.*Partition)/);
   expect(violation(new RunView(run))?.markup.replaceAll(/<[^>]*>/g, '')).toMatch(
     /The cluster at 8\.001\ss, when n3 acknowledged the write.*n2 was down/s,
   );

@@ -4,10 +4,9 @@ import { dirname, relative, resolve } from 'node:path';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { shapeOf, testConfigShape } from '../../plan/config/config-shape.ts';
-import { runningEnvironments } from '../../plan/settings/scopes.ts';
 import { defaultCorpus, type FuzzOptions, fuzzOptions } from '../fuzz/fuzz-options.ts';
-import { nodeCount } from '../fuzz/store/search-space.ts';
-import type { GateConfig, GateTest } from './gate-config.ts';
+import type { GateConfig } from './gate-config.ts';
+import { nodesOfTests } from './nodes-of-tests.ts';
 import { systemFromHere } from './system-from-here.ts';
 
 const { shard: _shard, ...configurable } = fuzzOptions;
@@ -60,33 +59,6 @@ export function fuzzOptionsOf(
     }),
     corpus: relative('.', resolve(dirname(path), config.fuzz?.corpus ?? defaultCorpus)) || '.',
   };
-}
-
-/** The clusters that these tests ask for. None if the campaign has its own, or aims a fault at a node that they lack. */
-export function nodesOfTests(
-  tests: readonly GateTest[],
-  own: Pick<FuzzOptions, 'nodes' | 'sizes' | 'nemesis'>,
-): Pick<FuzzOptions, 'nodes' | 'sizes'> {
-  // The nodes of a running cluster are hosts, which a campaign does not use.
-  const clusters = tests
-    .filter(({ environment }) =>
-      [environment].flat().some((name = '') => !runningEnvironments.includes(name)),
-    )
-    .flatMap(({ nodes }) => (nodes === undefined ? [] : [nodes]));
-  const [first] = clusters;
-  if (first === undefined || (own.nodes ?? own.sizes) !== undefined) return {};
-  const sizes = [...new Set(clusters.map(nodeCount))];
-  const isNamed = sizes.length === 1 && typeof first !== 'number';
-  const hasNode = (name: string): boolean =>
-    isNamed ? first.includes(name) : Number(name.slice(1)) <= Math.max(...sizes);
-  if (
-    own.nemesis
-      ?.join()
-      .match(/\bn\d+\b/g)
-      ?.every(hasNode) === false
-  )
-    return {};
-  return sizes.length === 1 ? { nodes: first } : { sizes };
 }
 
 /** Undefined for the built-in register. Fuzzing that in place of the tests' store would prove nothing. */

@@ -1,5 +1,6 @@
 // The options of a gate's fuzz campaign: the `fuzz` entry of the configuration file, overridden by the gate's flags.
 
+import { resolve } from 'node:path';
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { withOverrides } from '../../campaigns/fuzz/cluster-sizes.ts';
 import {
@@ -9,9 +10,10 @@ import {
   fuzzOptionsFromFlags,
 } from '../../campaigns/fuzz/fuzz-options.ts';
 import { fuzzEnvironments, fuzzPlan, withDrawnSeed } from '../../campaigns/fuzz/fuzz-plan.ts';
-import { fuzzOptionsOf, nodesOfTests } from '../../campaigns/gate/fuzz-config.ts';
+import { fuzzOptionsOf } from '../../campaigns/gate/fuzz-config.ts';
 import type { GateConfig } from '../../campaigns/gate/gate-config.ts';
 import { parseSeeds } from '../../campaigns/gate/matrix.ts';
+import { nodesOfTests } from '../../campaigns/gate/nodes-of-tests.ts';
 import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
@@ -65,19 +67,20 @@ function followedTests(
 ): FuzzOptions {
   const { names, system } = args;
   const workloads = names.filter((name) => !Object.hasOwn(tests, name));
-  // The built-in register has trials of its own, and `register` is also its name.
   const hasOwnTrials = (options.system ?? flagNeedingSystem(options)) === undefined;
-  if (hasOwnTrials && workloads.every((name) => name === 'register')) return {};
-  const areKnown = workloads.every((name) => allWorkloads.some((each) => each.name === name));
-  const isLimited = workloads.length > 0 && areKnown && options.workload === undefined;
   const chosen = workloads.length === names.length ? Object.keys(tests) : names;
-  // `fuzz.system` may be another system than that of the tests.
-  const isSameSystem = system !== undefined || fuzz?.system === undefined;
+  const isFuzzed = (name: string): boolean => resolve(name) === resolve(fuzz?.system ?? name);
   const ofSystem = chosen
     .flatMap((name) => tests[name] ?? [])
-    .filter((test) => (system ?? test.system) !== undefined);
+    .filter((test) => system !== undefined || [test.system ?? []].flat().some(isFuzzed));
+  // The built-in register's own trials cannot be restricted, and the tests may be for another system.
+  if (hasOwnTrials || (chosen.length > 0 && ofSystem.length === 0)) return {};
+  const areKnown = workloads.every((name) => allWorkloads.some((each) => each.name === name));
+  const isLimited = workloads.length > 0 && areKnown && options.workload === undefined;
+  // The faults of the `fuzz` entry were chosen for all tests, and may need more nodes than these have.
+  const keepsNodes = fuzz?.nemesis !== undefined && system === undefined;
   return {
-    ...(isSameSystem && nodesOfTests(ofSystem, { ...fuzz, ...optionsOfFlags(args) })),
+    ...(!keepsNodes && nodesOfTests(ofSystem, { ...fuzz, ...optionsOfFlags(args) })),
     ...(isLimited && { workload: [...new Set([...workloads, ...requiredWorkloads])].join(',') }),
   };
 }

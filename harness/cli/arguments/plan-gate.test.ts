@@ -94,6 +94,10 @@ it.each([
   [[5, 3], {}, '', '--sizes 5,3'],
   [[['a', 'b', 'c']], {}, '', '--nodes a,b,c'],
   [[undefined], {}, '', ''],
+  [[undefined, 1], { nemesis: ['partition'] }, '', '--sizes 3,5,1'],
+  [[3, 1], { nemesis: ['partition'] }, 't1', '--sizes 3,1'],
+  [[1, ['a', 'b', 'c']], {}, '', '--nodes a,b,c'],
+  [[3], { system: 'register-stale' }, 'register', ''],
   [[3], { sizes: [3, 5] }, '', '--sizes 3,5'],
   [[3], { sizes: [3, 5] }, '--nodes 4', '--nodes 4'],
   [[3], { nemesis: ['kill:n5'] }, '', ''],
@@ -106,7 +110,7 @@ it.each([
   'with tests of %j nodes and the fuzz entry %j, "gate %s" fuzzes with "%s"',
   async (clusters, fuzz, words, expected) => {
     await using directory = await commandDirectory();
-    const test = { system: 'register', environment: 'sim', workload: 'register' };
+    const test = { system: 'register', environment: 'sim', workload: 'register', nemesis: ['kill'] };
     const tests = Object.fromEntries(clusters.map((nodes, i) => [`t${i}`, { ...test, nodes }]));
     await writeFile(join(directory.path, 'faultline.config.json'), JSON.stringify({ tests, fuzz }));
     const { stdout, stderr } = await directory.start(...`gate ${words} --fuzz 1m --dry-run`.split(/ +/));

@@ -108,7 +108,9 @@ describeGuest('on arm64, as an ordinary user', () => {
       const { stdout, exitCode } = await guest.run(
         `${faultline} fuzz ${store} --nodes 1 --nemesis power --seeds 1..3 --jobs 1 --trial-cpu 10m`,
       );
-      expect(stdout).toMatch(/^functions: [1-9]\d* of \d+ entered in go-store/m);
+      expect((await guest.run('cat faultline-runs/fuzz/latest/junit.xml')).stdout).toMatch(
+        /functions: [1-9]\d* of \d+ entered in go-store/m,
+      );
       expect(exitCode).toBe(exitCodes.violation);
       const replay = await guest.run(`${faultline} replay ${/faultline replay (\S+)/.exec(stdout)?.[1]}`);
       expect(replay.stdout).toMatch(/^INVALID: .*\nThe replay is identical to the recorded run/);

@@ -83,5 +83,8 @@ it('merges a stored campaign with the coverage of a Go binary', async () => {
   await cp(new URL('testdata/campaign-with-functions', import.meta.url), join(place.path, 'stored'), {
     recursive: true,
   });
-  expect((await inProcess('merge stored')).stdout).toContain('functions: 6 of 12 entered in etcd');
+  await inProcess('merge stored');
+  expect(await readFile(join(place.path, 'faultline-runs/fuzz/latest/junit.xml'), 'utf8')).toContain(
+    'functions: 6 of 12 entered in etcd',
+  );
 });

@@ -12,7 +12,7 @@ if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux o
 async function test(habits: string, more: string) {
   await using place = await workplace();
   await cp(join(import.meta.dirname, 'testdata/mailer'), place.path, { recursive: true });
-  const flags = `--system ./store.mjs --env sim --without rerun --nodes 1 --rate 20 --seed 1 --time-limit 3s ${more}`;
+  const flags = `--system ./store.mjs --verbose --env sim --without rerun --nodes 1 --rate 20 --seed 1 --time-limit 3s ${more}`;
   const { stdout } = await place.startWith({ HABITS: habits }, 'test', 'actions', ...flags.split(' '));
   const again = await runIn(place.path, ['check', 'faultline-runs/latest']);
   expect(again.stdout.split('\n')[0]).toBe(stdout.split('\n')[0]);

@@ -29,7 +29,7 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
     const { exitCode, stdout } = await run(
       'follower',
       '',
-      '--time-limit 3s --nemesis partition --failover-timeout 2s',
+      '--time-limit 3s --nemesis partition --failover-timeout 2s --verbose',
     );
     expect(stdout.match(/.*\n.*failover \(.*/g)).toEqual([
       'Warnings:\n  - Not checked: failover (no new leader acknowledged a write while n1 was cut off for 2.0 s; see --failover-timeout)',

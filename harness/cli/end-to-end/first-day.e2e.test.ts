@@ -87,7 +87,7 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     const { output } = await run(
       'test register',
       adapter,
-      `${short} --rate 30 --nemesis partition:leader`.replace(' --rate 10', ''),
+      `${short} --verbose --rate 30 --nemesis partition:leader`.replace(' --rate 10', ''),
     );
     expect(output).toMatch(
       /INVALID: .*\nn1 and n3 both acknowledged writes before any fault, while n2 refused them/,

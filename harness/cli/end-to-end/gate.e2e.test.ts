@@ -93,10 +93,12 @@ describe('a gate', { timeout: 300_000 }, () => {
     expect(exitCode).toBe(exitCodes.interrupted);
     const resumed = await place.start('gate', '--resume', '--out', 'one');
     expect(resumed.stdout).toMatch(/\b3 tests: /);
-    expect(resumed.stderr).not.toMatch(/^1\/3/m);
+    expect(resumed.stdout.match(/, seed \d +sim: /g)).toHaveLength(3);
+    const shard = JSON.parse(await latest('one', 'gate.json')) as Gate;
+    expect(Object.values(shard.results).map(({ attempts }) => attempts.length)).toEqual([1, 1, 1]);
     await place.start('gate', ...flags, '--shard', '2/2', '--out', 'two');
     const alone = await runIn(place.path, ['merge', 'two', '--out', 'merged']);
-    expect(alone.stdout).toMatch(/^UNKNOWN: 5 tests: .*3 not run\s\(system/m);
+    expect(alone.stdout).toMatch(/^5 tests: .*3 not run\n\nUNKNOWN: /m);
     const merged = await runIn(place.path, ['merge', 'one', 'two', '--out', 'merged']);
     expect(merged.stdout).toMatch(/\b5 tests: /);
     expect(merged.stdout).not.toContain('not run');
@@ -150,7 +152,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     // The default tests would take a minute.
     const quick = `${command} --env sim --seeds 1 --time-limit 3s --rate 50 --fuzz none`;
     const { stdout, exitCode } = await execa('bash', ['-e', '-c', quick], inProject);
-    expect(stdout).toMatch(/^(?:1 test: 1 valid\n\nVALID: |UNKNOWN: 1 test: 1 unknown)/m);
+    expect(stdout).toMatch(/^(?:1 test: 1 valid\n\nVALID: |UNKNOWN: 1 of 1 test reached no verdict)/m);
     expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);
     const [, kept = ''] = /path: \|\s+(\S+)/.exec(workflow) ?? [];
     expect(await realpath(join(project, kept, 'latest/report.html'))).toContain(project);

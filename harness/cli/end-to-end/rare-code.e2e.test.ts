@@ -30,7 +30,9 @@ describe.skipIf(!canRun)('a store whose compaction drops concurrent writes', { t
       `fuzz ${store} --workload register --nemesis slow-thread --seeds 1..60 --jobs 1 --until-failure`,
     );
     const text = fuzzed.stdout.replace(/\s+/g, ' ');
-    expect(text).toMatch(/the last fault in rare code hit main\.store\.install .* was identical/);
+    expect(await readFile(join(place.path, 'faultline-runs/fuzz/latest/junit.xml'), 'utf8')).toMatch(
+      /the last fault in rare code hit main\.store\.install .* was identical/,
+    );
     expect(fuzzed.exitCode).toBe(exitCodes.violation);
 
     const { stdout } = await start(/faultline (why \S+)/.exec(text)?.[1] ?? '');

@@ -24,9 +24,10 @@ const adapter = (strictCas: boolean, refusesEvery: number) => `
     },
   };`;
 
-const flags = '--env sim --without rerun --nodes 1 --nemesis none --time-limit 3s --rate 80 --seed 1'.split(
-  ' ',
-);
+const flags =
+  '--verbose --env sim --without rerun --nodes 1 --nemesis none --time-limit 3s --rate 80 --seed 1'.split(
+    ' ',
+  );
 
 describe.skipIf(process.platform !== 'linux')('a refused cas', { timeout: 400_000 }, () => {
   it.each([

@@ -17,9 +17,11 @@ export function idleNodes(plan: Plan, history: History): readonly string[] {
   return [...idle];
 }
 
+export const idleNodesWords = 'never served a client, so no result shows';
+
 /** Undefined if all nodes have served, or none has, which the verdict says. */
 export function idleNodesNote(plan: Plan, history: History): string | undefined {
   const idle = idleNodes(plan, history);
   if (idle.length === 0 || idle.length === clientNodes(plan).length) return undefined;
-  return `${list(idle)} never served a client, so no result shows what ${idle.length === 1 ? 'it holds' : 'they hold'}`;
+  return `${list(idle)} ${idleNodesWords} what ${idle.length === 1 ? 'it holds' : 'they hold'}`;
 }

@@ -52,7 +52,9 @@ export function judgeMajority(run: JudgedRun, endTime = Infinity): MajorityOutco
   const outages = periods.flatMap((period) => outageIn(period, timeoutNanos, run) ?? []);
   const owed = outages.find(({ period }) => isDeclared(period));
   if (owed !== undefined) return judgeOutage(owed, timeoutNanos, run);
-  const reason = 'the adapter lacks `availableWithMajority: true`';
+  const reason = run.plan.hasFixedPrimary
+    ? 'the adapter has `fixedPrimary: true`'
+    : 'the adapter lacks `availableWithMajority: true`';
   const events = outages.flatMap((each) =>
     excusedEvent(signature, briefText(each), { ...majorityOutage, reason }),
   );

@@ -77,9 +77,13 @@ export const unknownLeader = {
   },
 } as const satisfies Excuse;
 
+/** What the adapter declares is no warning. */
+const unlessFixedPrimary: Excuse['level'] = ({ reason }) =>
+  reason.includes('fixedPrimary: true') ? 'detail' : 'warning';
+
 export const noFailover = {
   id: 'no-failover',
-  level: ({ reason }) => (reason.includes('fixedPrimary: true') ? 'detail' : 'warning'),
+  level: unlessFixedPrimary,
   effect: 'valid',
   text: {
     what: 'A test with partitions that has not been through a failover',
@@ -91,7 +95,7 @@ export const noFailover = {
 
 export const majorityOutage = {
   id: 'majority-outage',
-  level: 'detail',
+  level: unlessFixedPrimary,
   effect: 'valid',
   text: {
     what: 'A healthy majority that serves nothing',

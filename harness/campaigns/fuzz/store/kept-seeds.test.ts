@@ -40,6 +40,11 @@ describe('the tests of a campaign', () => {
 
   it('repeat a finding without the deletes that its store has gained since', async () => {
     const corpus = await corpusWith('faultline test register --nodes 3 --nemesis kill --seed 7');
+    const omitted: string[] = [];
+    await keptTests(corpus, { ...search, nodes: 7, largerSizes: [9] }, ({ level }) => omitted.push(level));
+    expect(omitted).toEqual([]);
+    await keptTests(corpus, { ...search, nodes: 7 }, ({ level }) => omitted.push(level));
+    expect(omitted).toContain('warning');
     expect(await keptTests(corpus, { ...search, deletesRegisters: true })).toMatchObject([
       { without: ['deletes'] },
     ]);

@@ -2,6 +2,7 @@
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { plural } from '../../../../checkers/plural.ts';
 import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
 import { withoutDeletes } from '../../../plan/additions/recorded-deletes.ts';
@@ -10,18 +11,24 @@ import { versionOfReleasedRun } from '../../../plan/released/saved-versions.ts';
 import type { TestVersion } from '../../../run/additions.ts';
 import { awaitWriteCall } from '../../../run/await-write.ts';
 import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
+import type { Omission } from '../../runner/omission.ts';
 import { allowsTarget } from './draw-targets.ts';
 import { type DrawnSettings, drawnSettings, drawTest, trialConfig } from './draw-test.ts';
 import {
   isPacedByUser,
   mayKeepConnections,
+  nodeCount,
   type SearchedWorkload,
   type StoreSearch,
   type TrialConfig,
 } from './search-space.ts';
 
 /** One test for each workload and seed, the latest finding of a workload first. */
-export async function keptTests(corpus: string, search: StoreSearch): Promise<readonly TrialConfig[]> {
+export async function keptTests(
+  corpus: string,
+  search: StoreSearch,
+  onOmission?: (omission: Omission) => void,
+): Promise<readonly TrialConfig[]> {
   const tests = new Map<string, TrialConfig>();
   for (const workload of search.workloads) {
     const series = join(corpus, workload.series ?? workload.name);
@@ -29,6 +36,7 @@ export async function keptTests(corpus: string, search: StoreSearch): Promise<re
     // A campaign that was killed leaves a directory without a plan.
     const found = await readMany(runs, (run) => readDrawnTest(join(series, run)).catch(() => undefined));
     for (const { seed, drawn, version, hasDeletes } of found.filter((test) => test !== undefined)) {
+      if (!allowsNodes(search, drawn)) onOmission?.(resized(drawn));
       // The saved settings come first, because a seed draws another test once the adapter has more faults or settings.
       const config = isWithin(search, workload, drawn)
         ? trialConfig(search, workload, seed, drawn)
@@ -61,15 +69,28 @@ async function readDrawnTest(directory: string): Promise<DrawnTest> {
   };
 }
 
+/** A store that is fuzzed in several sizes has no fixed members. */
+function allowsNodes({ nodes, largerSizes }: StoreSearch, drawn: DrawnSettings): boolean {
+  return nodes === undefined || largerSizes !== undefined || String(drawn.nodes) === String(nodes);
+}
+
+function resized({ nodes = 3 }: DrawnSettings): Omission {
+  return {
+    level: 'warning',
+    kind: 'other',
+    name: `the corpus's trials with ${plural(nodeCount(nodes), 'node')}`,
+    why: 'this campaign has other nodes; list both numbers in `fuzz.sizes`, or delete the corpus',
+  };
+}
+
 /** Whether this campaign could have drawn the test. */
 function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnSettings): boolean {
   const { nemesis, skipCalls = [], settings } = drawn;
   const allowed = { ...search, faults: [...search.faults, ...(search.undrawnFaults ?? [])] };
-  const sizes = [search.nodes, ...(search.largerSizes ?? [])].map(String);
   const hasValue = ([name = '', value = '']: string[]) => search.settings?.[name]?.includes(value) === true;
   return (
     nemesis?.every((entry) => entry === 'none' || allowsTarget(allowed, entry)) === true &&
-    (search.nodes === undefined || sizes.includes(String(drawn.nodes))) &&
+    allowsNodes(search, drawn) &&
     (drawn.maxOutageMs ?? 0) <= (search.maxOutageMs ?? Infinity) &&
     (drawn.faultCalls?.includes(awaitWriteCall) !== true || !isPacedByUser(search)) &&
     (drawn.largeValueBytes ?? 0) <= (search.largeValueBytes ?? 0) &&

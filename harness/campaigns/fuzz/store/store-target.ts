@@ -123,14 +123,17 @@ export async function storeTarget(
         ...(await openingOf(trials, unmeasured, measurement, options, plan, signal)),
         isNeverValid: () => hasOpening(plan) && trials.unreadable.isInEveryTrial(trials.search, plan),
         didNotStart,
-        corpus: (await keptTests(plan.corpus, trials.search)).map((config) =>
-          trials.planned(withParts(trials.search, config)),
-        ),
+        corpus: await corpusOf(trials, plan),
         draw: (seed) => trials.planned({ config: drawTest(trials.search, seed) }),
       };
     },
     [Symbol.asyncDispose]: () => executor[Symbol.asyncDispose](),
   };
+}
+
+async function corpusOf(trials: StoreTrials, { corpus }: FuzzPlan): Promise<TrialSource['corpus']> {
+  const tests = await keptTests(corpus, trials.search, (omission) => trials.omissions.push(omission));
+  return tests.map((config) => trials.planned(withParts(trials.search, config)));
 }
 
 /** Measures again whenever the first trial's fault turns out to be impossible here. */

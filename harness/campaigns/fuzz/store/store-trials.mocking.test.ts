@@ -84,7 +84,12 @@ it.each([1, 3])('the opening loses only the parts that need the fault (stretch %
   const possible = { ...all, faults: all.faults.filter((fault) => !impossible.includes(fault)) };
   const { lines, undecided } = await runWithout(impossible, laterTests(all), {}, all);
   expect(undecided).toEqual([]);
-  expect(lines.map(({ opening }) => opening)).toEqual(laterTests(possible).map(({ parts }) => parts));
+  // A shared trial keeps its place even if it has lost its first part.
+  expect(lines.map(({ opening }) => String(opening)).sort()).toEqual(
+    laterTests(possible)
+      .map(({ parts }) => String(parts))
+      .sort(),
+  );
 });
 
 it('a fault that the user named is not dropped, but one that a named storm brought along is', async () => {

@@ -213,3 +213,10 @@ it('an unknown gate says what to change, and a decided one does not', () => {
   expect(/<header.*<\/header>/s.exec(gatePage(verdict))?.[0]).toContain('lower --min-trials');
   expect(gateAdvice(concluded(fuzzed))).toEqual([]);
 });
+
+it('many failed tests hide no finding of the campaign', () => {
+  const tests = Array.from({ length: 9 }, (_, i) => [test(`t${i}`), failed[1]] as const);
+  expect(gateText(concluded(gateOf(tests, { fuzz: {}, campaign })))).toMatch(
+    /4 more in the report.*Finding lost-write/s,
+  );
+});

@@ -72,6 +72,7 @@ export function campaignRow(campaign: Campaign, failures: Blocks): TestRow {
     ?.evidence?.count;
   return {
     id: campaignKind,
+    isCampaign: true,
     look: { ...looks[conclusion], word: stateNames[conclusion] },
     name: `fuzzing${workloads && `: ${workloads}`}${plan.system === 'register' ? '' : ` on ${plan.system}`}`,
     scope: `${plan.environment}: ${plural(trials, 'trial')}${elections ? `, ${plural(elections, 'election')}` : ''}`,

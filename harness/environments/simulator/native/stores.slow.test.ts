@@ -1,6 +1,6 @@
 // Correct and broken stores under power losses and disk faults: the correct ones never lose data, and the broken ones are found.
 
-import { copyFile, mkdtemp, writeFile } from 'node:fs/promises';
+import { copyFile, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -107,8 +107,10 @@ describe.skipIf(!canSimulate())('faultline fuzz', { timeout: 1_800_000 }, () => 
   });
 
   it('lets a store stop and log a panic after a disk error, and reports its coverage', async () => {
-    const { exitCode, all } = await fuzz('sync-error', 'right', '1..1', ['--nemesis', 'disk-error']);
-    expect(all).toMatch(/functions: \d+ of \d+ entered in stores/);
+    const { exitCode, all, cwd } = await fuzz('sync-error', 'right', '1..1', ['--nemesis', 'disk-error']);
+    expect(await readFile(join(cwd, 'faultline-runs/fuzz/latest/junit.xml'), 'utf8')).toMatch(
+      /functions: \d+ of \d+ entered in stores/,
+    );
     expect({ exitCode, all }).toMatchObject({ exitCode: 0 });
   });
 
