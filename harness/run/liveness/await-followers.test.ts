@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
-import type { RaftEvent, RaftMessage } from '../../../checkers/raft/events.ts';
+import { type RaftEvent, type RaftMessage, reachedLimit } from '../../../checkers/raft/events.ts';
 import { overflow } from '../../core/traffic-tap.ts';
 import type { StatusSample } from '../status/status-file.ts';
 import { Timeline } from '../verdict/timeline.ts';
 import { awaitFollowers, type Followers } from './await-followers.ts';
-import { type FutileTraffic, futileRounds } from './futile-traffic.ts';
+import { type FutileTraffic, futileRounds, isCutOffByLoop } from './futile-traffic.ts';
 import { positionsInMessages, positionsInStatus } from './positions.ts';
 
 const nemesis = (seconds: number, f: string, value: string | null = null) =>
@@ -117,7 +117,7 @@ function recorded(length: number, acknowledging: number, cutOffReason?: string):
     const leader = { node: 'n1', time: seconds * 1e9, index: leaderAt(seconds), isCommitted: true };
     return seconds < acknowledging ? [leader, { ...leader, node: 'n2', isCommitted: false }] : [leader];
   }).flat();
-  return { positions: () => ({ logs: [log], cutOffReason }) };
+  return { positions: () => ({ logs: [log], cutOffReason, isCutOffByLoop: cutOffReason !== undefined }) };
 }
 
 it.each([9, 13])('keeps a node that was behind when the tap overflowed after %i s', async (length) => {
@@ -174,4 +174,18 @@ it('counts refusals in a tight loop, but not at the pace of heartbeats', () => {
   const every = (ms: number): RaftEvent[] =>
     [0, 1, 2].flatMap((round) => append(30, false).map((event) => ({ ...event, time: round * ms * 1e6 })));
   expect([1, 10].map((ms) => futileRounds(every(ms), 'n2', 0).refusals)).toEqual([2, 0]);
+});
+
+it.each<[string, string, (round: number) => number, boolean]>([
+  ['an overflow', overflow.reason, (round) => 1_000 * round, true],
+  ['a backlog that is resent', reachedLimit, () => 5, true],
+  ['a long run', reachedLimit, (round) => 1_000 * round, false],
+  ['a backlog that arrived in the end', reachedLimit, (round) => (round < 900 ? 5 : 1_000 * round), false],
+])('tells whether a loop has ended the recording: %s', (_, cutOffReason, indexAt, expected) => {
+  const entries = Array.from({ length: 1_000 }, () => ({ term: 1 }));
+  const events = Array.from({ length: 1_000 }, (_each, round) => [
+    ...exchange({ type: 'append', term: 1, prev: { index: indexAt(round), term: 1 }, entries }, true),
+    ...heartbeat,
+  ]).flat();
+  expect(isCutOffByLoop({ source: 'network', events, cutOffReason })).toBe(expected);
 });

@@ -2,7 +2,6 @@
 
 import { timedOutFinalPhase } from '../../../checkers/faults/final-timeout.ts';
 import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
-import { overflow } from '../../core/traffic-tap.ts';
 import type { LaggingFollower } from '../verdict/recorded-facts.ts';
 import type { Timeline } from '../verdict/timeline.ts';
 import { type FutileTraffic, isLoop } from './futile-traffic.ts';
@@ -18,6 +17,7 @@ export interface SeenPositions {
   readonly logs: readonly LogPositions[];
   /** Why no further ones will be seen, as a clause. */
   readonly cutOffReason?: string | undefined;
+  readonly isCutOffByLoop?: boolean;
 }
 
 export interface Followers {
@@ -68,9 +68,8 @@ export async function awaitFollowers(
     };
   };
   while (!signal.aborted) {
-    const { logs, cutOffReason } = followers.positions();
-    // A long run reaches the recording's limit at any moment, but an overflow is what a loop would cause.
-    const findLags = cutOffReason === overflow.reason ? lagsAtCutOff : lagsIn;
+    const { logs, cutOffReason, isCutOffByLoop } = followers.positions();
+    const findLags = isCutOffByLoop ? lagsAtCutOff : lagsIn;
     const all = logs.flatMap((log) => findLags(log, times));
     const lags = all.filter(({ node }) => !isGone(node)).map((lag) => measure(lag, cutOffReason));
     const leftMs = Math.max(0, ...lags.map((lag) => lag.leftMs));

@@ -1,7 +1,9 @@
 // Tells a follower that is stuck in a loop with its leader from one that waits for a timer, by the bytes that it is sent in vain.
 
-import type { RaftEvent } from '../../../checkers/raft/events.ts';
+import type { RaftEvent, RaftRecording } from '../../../checkers/raft/events.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
+import { overflow } from '../../core/traffic-tap.ts';
+import { maxRecordedItems } from '../raft/message-source.ts';
 
 /** What a node has been sent since it last advanced. */
 export interface FutileTraffic {
@@ -20,6 +22,7 @@ const minBytesOf = { snapshot: 5e6, refusal: 16e3 };
 /** Bytes use up the final timeout as time does, since a fast loop would take minutes of CPU time to reach its end. */
 const bytesPerMs = 16e3;
 const minHeartbeatMs = 8;
+const maxResentEntries = maxRecordedItems / 4;
 
 interface Wait {
   readonly owed: number;
@@ -55,4 +58,24 @@ export function futileRounds(
     refusedAt = time;
   }
   return rounds;
+}
+
+/** A long run reaches the recording's limit at any moment. A loop overflows the tap, or fills the recording with one node's backlog. */
+export function isCutOffByLoop({ events, cutOffReason }: RaftRecording): boolean {
+  if (cutOffReason === undefined) return false;
+  return cutOffReason === overflow.reason || resentEntries(events) >= maxResentEntries;
+}
+
+/** The most entries that a node has received in its last appends, as far as those begin at the same index. */
+function resentEntries(events: Iterable<RaftEvent>): number {
+  const byNode = new Map<string, { readonly index: number; readonly entries: number }>();
+  for (const event of events) {
+    if (event.kind !== 'receive' || event.message.type !== 'append') continue;
+    const { prev, entries } = event.message;
+    if (prev === undefined || entries.length === 0) continue;
+    const last = byNode.get(event.node);
+    const earlier = last?.index === prev.index ? last.entries : 0;
+    byNode.set(event.node, { index: prev.index, entries: earlier + entries.length });
+  }
+  return Math.max(0, ...[...byNode.values()].map(({ entries }) => entries));
 }

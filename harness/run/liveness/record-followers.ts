@@ -10,7 +10,7 @@ import type { RunState } from '../run-state.ts';
 import type { StatusSampler } from '../status/sample-status.ts';
 import type { TestPlan } from '../test-plan.ts';
 import { awaitFollowers, type SeenPositions } from './await-followers.ts';
-import { futileRounds } from './futile-traffic.ts';
+import { futileRounds, isCutOffByLoop } from './futile-traffic.ts';
 import { positionsInMessages, positionsInStatus } from './positions.ts';
 
 interface Run {
@@ -41,9 +41,10 @@ export async function recordFollowers(
   const { hasVirtualTime } = traitsOf(environment);
   const positions = (): SeenPositions => {
     const logs = positionsInStatus(sampler?.samples ?? []);
-    if (logs.length > 0) return { logs };
-    const { events = [], cutOffReason } = recording() ?? {};
-    return { logs: positionsInMessages(events), cutOffReason };
+    const recorded = logs.length === 0 ? recording() : undefined;
+    if (recorded === undefined) return { logs };
+    const { events, cutOffReason } = recorded;
+    return { logs: positionsInMessages(events), cutOffReason, isCutOffByLoop: isCutOffByLoop(recorded) };
   };
   const isBack = (node: string): boolean =>
     nodeReturns.some((seen) => seen.node === node && seen.state === 'back');
