@@ -121,6 +121,7 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
 
 it.each([
   [{ sentBytes: 485e6 }, 'violated', '485 MB were sent to it in vain'],
+  [{ sentBytes: 110e6 }, 'violated', 'if one snapshot is that large, raise --final-timeout'],
   [{ snapshots: 20 }, 'violated', 'it was sent a snapshot 20 times in that time'],
   [{ unseen: 'the tap overflowed' }, 'not-shown', 'n1 may not have caught up: it was last seen at index 205'],
 ])('a follower whose wait ended with %o', (ending, status, text) => {

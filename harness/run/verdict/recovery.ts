@@ -129,7 +129,12 @@ function remarkOn({ sentBytes = 0, snapshots = 0, refusals = 0 }: LaggingFollowe
     ...(refusals > 0 ? [`it refused at least ${plural(refusals, 'append')}`] : []),
     ...(sentBytes > 0 ? [`${bytesText(sentBytes)} were sent to it in vain`] : []),
   ];
-  return clauses.length === 0 ? slowSyncAdvice : `${list(clauses)} in that time`;
+  if (clauses.length === 0) return slowSyncAdvice;
+  const remark = `${list(clauses)} in that time`;
+  // Bytes alone may belong to a single transfer that has yet to end.
+  return snapshots + refusals > 0
+    ? remark
+    : `${remark}; if one snapshot is that large, raise --final-timeout`;
 }
 
 function followerFailure(follower: LaggingFollower, run: JudgedRun): Failure {
