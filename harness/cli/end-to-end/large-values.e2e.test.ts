@@ -44,6 +44,12 @@ describe.skipIf(!canSimulate)('large values', { timeout: 300_000 }, () => {
     const event = verdict.excused?.find(({ signature }) => signature === 'large values');
     expect(event?.reason).toMatch(/accepted no value of 400 KiB.*too large/);
   });
+
+  it('are not checked if their reads fail, whose error is given', async () => {
+    const { excused } = await test('large-values', 'hides', flags);
+    const event = excused?.find(({ signature }) => signature === 'large values');
+    expect(event?.reason).toMatch(/^none was read back intact.*unreadable/);
+  });
 });
 
 describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {

@@ -1,6 +1,7 @@
 // The registers that hold large values. A key alone decides whether its value is padded, so a rerun of only some calls pads the same ones. Pure.
 
 import type { History } from '../../../checkers/history/history.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
 import { isWriteOnceKey, writeOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { bytesText } from '../../core/bytes-text.ts';
@@ -32,20 +33,26 @@ export interface LargeCalls {
   readonly unknown: number;
   /** The reads that returned an intact value. */
   readonly verified: number;
-  readonly lastError: string | undefined;
+  readonly lastWriteError: string | undefined;
+  readonly lastReadError: string | undefined;
 }
 
 export function largeCallsIn(history: History): LargeCalls {
   const calls = [...history].filter(({ key }) => isLargeKey(key));
   const writes = calls.filter(({ f }) => f === 'write');
-  const error = writes.findLast((op) => op.error !== undefined)?.error;
+  const reads = calls.filter(({ f }) => f === 'read');
   return {
     acknowledged: writes.filter(({ type }) => type === 'ok').length,
     unknown: writes.filter(({ type }) => type === 'info').length,
-    verified: calls.filter(({ f, type, value }) => f === 'read' && type === 'ok' && typeof value === 'number')
-      .length,
-    lastError: error?.message ?? error?.code,
+    verified: reads.filter(({ type, value }) => type === 'ok' && typeof value === 'number').length,
+    lastWriteError: lastErrorIn(writes),
+    lastReadError: lastErrorIn(reads),
   };
+}
+
+function lastErrorIn(calls: readonly Op[]): string | undefined {
+  const error = calls.findLast((op) => op.error !== undefined)?.error;
+  return error?.message ?? error?.code;
 }
 
 /** Such as `12 values of 400 KiB (4.9 MB in all)`. */

@@ -20,19 +20,24 @@ interface LargeValuesOutcome {
 export function judgeLargeValues({ plan, timeline, isPartial }: JudgedRun): LargeValuesOutcome {
   const { largeValueBytes: bytes } = plan;
   if (bytes === undefined) return { items: [], events: [] };
-  const { acknowledged, unknown, verified, lastError } = largeCallsIn(timeline.history);
+  const { acknowledged, unknown, verified, lastWriteError, lastReadError } = largeCallsIn(timeline.history);
   const accepted = `the store accepted ${acknowledged === 0 ? `no value of ${bytesText(bytes)}` : sizesText(acknowledged, bytes)}`;
   const items =
     verified > 0 ? [met(largeValuesGoal, accepted, { count: verified, unit: 'checked-operations' })] : [];
   const hasWrittenAll = acknowledged > 0 && acknowledged + unknown >= largeValueCount(bytes);
   if (isPartial || (hasWrittenAll && verified > 0)) return { items, events: [] };
-  const ending = lastError === undefined ? ' in time' : `; the last error was: ${lastError}`;
-  const reason = hasWrittenAll ? 'none was read back intact' : accepted + ending;
+  const reason = hasWrittenAll
+    ? `none was read back intact${errorClause(lastReadError) ?? ''}`
+    : `${accepted}${errorClause(lastWriteError) ?? ' in time'}`;
   const subject = verified > 0 ? 'further large values' : largeValuesGoal.name;
   return {
     items,
     events: excusedEvent(subject, `${subject} were not checked`, { ...uncheckedLargeValues, reason }),
   };
+}
+
+function errorClause(error: string | undefined): string | undefined {
+  return error === undefined ? undefined : `; the last error was: ${error}`;
 }
 
 /** The history shows only integers, so nothing else would tell the reader of a violation about the sizes. */

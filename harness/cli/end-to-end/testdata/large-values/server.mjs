@@ -10,6 +10,7 @@ const cache = new Map();
 
 createServer(async (request, response) => {
   const file = data + request.url;
+  if (habit === 'hides' && existsSync(file) && readFileSync(file).length > limit) return response.writeHead(500).end();
   if (request.method === 'GET') return response.end(cache.get(file) ?? (existsSync(file) ? readFileSync(file) : ''));
   const value = await text(request);
   if (habit === 'refuses' && value.length > limit) return response.writeHead(413).end();
