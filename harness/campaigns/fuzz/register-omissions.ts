@@ -12,9 +12,14 @@ export function registerOmissions({ hasDeletes, hasLargeValues }: RegisterTraffi
   return [
     ...(hasDeletes
       ? []
-      : [omitted('deletes of registers', 'they need a linearizable test, and an adapter with `delete`')]),
+      : [
+          omitted(
+            'deletes of registers',
+            'they need a linearizable test, and a pinned adapter with `delete`',
+          ),
+        ]),
     ...(hasLargeValues
       ? []
-      : [omitted('large values', 'they need a campaign, and an adapter with `maxValueBytes`')]),
+      : [omitted('large values', 'they need a campaign, and a pinned adapter with `maxValueBytes`')]),
   ];
 }
