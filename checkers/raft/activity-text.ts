@@ -36,7 +36,8 @@ function requestsText(
   const who = list(senders.map(([node]) => node));
   const tallies = senders.map(([, tally]) => tally);
   const peers = new Set(tallies.flatMap((tally) => [...tally.peers]));
-  const whom = peers.size > maxNamedPeers ? plural(peers.size, 'node') : list([...peers].sort());
+  const receivers = peers.size > maxNamedPeers ? plural(peers.size, 'node') : list([...peers].sort());
+  const whom = list([...peers].sort()) === who ? 'each other' : receivers;
   const requests = plural(total(tallies, 'sent'), kind);
   if (kind === 'vote' || kind === 'pre-vote') {
     const doubt = kind === 'vote' && hasUnmarkedPreVotes ? ' or pre-votes' : '';

@@ -1,6 +1,7 @@
 // The documented shape of each adapter field.
 // A shape is about types. A wrong value of the right type, such as a reserved port name, is an error in validate-adapter.ts.
 
+import { valueBytesRange } from '../../harness/run/large-values/large-keys.ts';
 import type { Store } from './adapter.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -141,8 +142,8 @@ export const pinOnlyShapes: Readonly<Record<PinOnlyField, Shape>> = {
     matches: (value) => isFunction(value) || typeof value === 'boolean',
   },
   maxValueBytes: {
-    expected: 'a positive integer, such as 1_000_000',
-    matches: (value) => Number.isSafeInteger(value) && Number(value) > 0,
+    expected: 'an integer of at least 16, such as 1_000_000',
+    matches: (value) => Number.isSafeInteger(value) && Number(value) >= valueBytesRange.min,
   },
 };
 

@@ -83,9 +83,9 @@ describe('the fields delete and maxValueBytes', () => {
     [{ delete: 'DEL' }, 'an invalid delete'],
     [{ delete: true }, 'no such call'],
     [{ delete: nothing, client }, 'write delete: true'],
-    [{ maxValueBytes: '1MB' }, 'a positive integer'],
-    [{ maxValueBytes: 0 }, 'a positive integer'],
-    [{ maxValueBytes: 9, client, objects: { set: ['add', 'read'] } }, 'is for registers'],
+    [{ maxValueBytes: '1MB' }, 'an integer of at least 16'],
+    [{ maxValueBytes: 8 }, 'an integer of at least 16'],
+    [{ maxValueBytes: 99, client, objects: { set: ['add', 'read'] } }, 'is for registers'],
     [withRole({ delete: nothing }), 'move it to the top'],
   ])('are refused as %o', (fields, message) => {
     expect(() => pinned(fields)).toThrow(message);

@@ -72,7 +72,11 @@ const deletedRegister = define<{ value?: Json | undefined }>({
   checkers: [linearizable('register'), readAfterWrite('register')],
   keys,
   initial: () => ({}),
-  draw: ({ below, unique }) => [{ f: 'write', value: unique() }, { f: 'delete' }][below(5)] ?? read,
+  // Writes and deletes take turns, so that a stale value has usually been deleted.
+  draw({ below, unique }, { value }) {
+    if (below(3) > 0) return read;
+    return value === undefined ? { f: 'write', value: unique() } : { f: 'delete' };
+  },
   apply(state, { f, value }) {
     if (f === 'read') return { result: state.value };
     state.value = value;

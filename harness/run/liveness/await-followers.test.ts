@@ -90,7 +90,6 @@ it.each<[string, (seconds: number) => number | undefined]>([
 });
 
 it.each<[Partial<FutileTraffic>, number, number]>([
-  [{ sentBytes: 100e6 }, 42, 60],
   [{ snapshots: 20 }, 42, 60],
   [{ refusals: 7_000 }, 42, 60],
   [{ sentBytes: 500e6 }, 12, 13],
@@ -102,7 +101,7 @@ it.each<[Partial<FutileTraffic>, number, number]>([
 });
 
 it('waits in full for a node that is sent less', async () => {
-  const traffic = { sentBytes: 90e6, snapshots: 10, refusals: 3_000 };
+  const traffic = { sentBytes: 400e6, snapshots: 10, refusals: 3_000 };
   expect((await waitFor(frozen, sending(traffic))).seconds).toBe(612);
 });
 
@@ -129,8 +128,18 @@ it.each([9, 13])('keeps a node that was behind when the tap overflowed after %i 
 });
 
 it('reports a node that answers nothing of what it is sent', async () => {
-  const { lagging } = await waitFor(frozen, { ...recorded(13, 6), ...sending({ sentBytes: 100e6 }) });
+  const { lagging } = await waitFor(frozen, { ...recorded(13, 6), ...sending({ sentBytes: 500e6 }) });
   expect(lagging.map(({ node, unseen }) => [node, unseen])).toEqual([['n2', undefined]]);
+});
+
+it.each([
+  [6, ['n2']],
+  [13, []],
+])('uses the messages of a node whose status has lost its index (%i s)', async (seconds, nodes) => {
+  const logs = [[{ node: 'n2', time: 1e9, index: 10, isCommitted: true }]];
+  const fallback = recorded(13, seconds).positions as Followers['positions'];
+  const { lagging } = await waitFor(frozen, { positions: () => ({ logs, fallback }) });
+  expect(lagging.map(({ node }) => node)).toEqual(nodes);
 });
 
 const exchange = (request: RaftMessage, success: boolean): RaftEvent[] => [

@@ -18,6 +18,8 @@ export interface SeenPositions {
   /** Why no further ones will be seen, as a clause. */
   readonly cutOffReason?: string | undefined;
   readonly isCutOffByLoop?: boolean;
+  /** For the nodes that have shown no position since the last heal, as when a status omits an index of zero. */
+  readonly fallback?: () => SeenPositions;
 }
 
 export interface Followers {
@@ -67,11 +69,15 @@ export async function awaitFollowers(
       leftMs: waitMs() - waitedMs,
     };
   };
-  while (!signal.aborted) {
-    const { logs, cutOffReason, isCutOffByLoop } = followers.positions();
+  const lagsOf = ({ logs, cutOffReason, isCutOffByLoop, fallback }: SeenPositions): readonly Waited[] => {
     const findLags = isCutOffByLoop ? lagsAtCutOff : lagsIn;
-    const all = logs.flatMap((log) => findLags(log, times));
-    const lags = all.filter(({ node }) => !isGone(node)).map((lag) => measure(lag, cutOffReason));
+    const lags = logs.flatMap((log) => findLags(log, times)).map((lag) => measure(lag, cutOffReason));
+    const unshown = nodesUnshownSince(logs, healedAt);
+    if (fallback === undefined || unshown.length === 0) return lags;
+    return [...lags, ...lagsOf(fallback()).filter(({ fact }) => unshown.includes(fact.node))];
+  };
+  while (!signal.aborted) {
+    const lags = lagsOf(followers.positions()).filter(({ fact }) => !isGone(fact.node));
     const leftMs = Math.max(0, ...lags.map((lag) => lag.leftMs));
     if (leftMs === 0) return lags.map(({ fact }) => fact);
     const pauseMs = Math.max(minPauseMs, (pauseShare * (clock.now() - startedAt)) / nanosPerMs);
@@ -79,6 +85,11 @@ export async function awaitFollowers(
     if (!signal.aborted) await followers.refresh();
   }
   return [];
+}
+
+function nodesUnshownSince(logs: readonly LogPositions[], since: number): readonly string[] {
+  const lastSeen = new Map(logs.flat().map(({ node, time }) => [node, time]));
+  return [...lastSeen].filter(([, time]) => time < since).map(([node]) => node);
 }
 
 /** Returns a function that gives the length of the wait, which shrinks once the wait is no longer cheap. */

@@ -35,8 +35,10 @@ export function isLoop(traffic: FutileTraffic, { owed, waitedMs, finalTimeoutMs 
   const { sentBytes, snapshots, refusals } = traffic;
   // A correct leader may go back through its whole log, one entry at a time.
   const needlessRefusals = refusals - 2 * owed;
-  const bytes = Math.max(sentBytes, snapshots * minBytesOf.snapshot, needlessRefusals * minBytesOf.refusal);
-  return bytes >= maxFutileBytes && Math.max(waitedMs, sentBytes / bytesPerMs) >= finalTimeoutMs;
+  const bytes = Math.max(snapshots * minBytesOf.snapshot, needlessRefusals * minBytesOf.refusal);
+  // Bytes alone may belong to one slow transfer, so only a flood of them ends the wait.
+  const isFlooded = sentBytes >= Math.max(maxFutileBytes, finalTimeoutMs * bytesPerMs);
+  return isFlooded || (bytes >= maxFutileBytes && waitedMs >= finalTimeoutMs);
 }
 
 export function futileRounds(

@@ -39,12 +39,15 @@ export async function recordFollowers(
   if (timeline.calls.some(({ f, outcome }) => f === awaitRecoveryCall && outcome.status === 'failed')) return;
   const recording = () => (declaresRaft === true ? raft.peek() : undefined);
   const { hasVirtualTime } = traitsOf(environment);
-  const positions = (): SeenPositions => {
-    const logs = positionsInStatus(sampler?.samples ?? []);
-    const recorded = logs.length === 0 ? recording() : undefined;
-    if (recorded === undefined) return { logs };
+  const inMessages = (): SeenPositions => {
+    const recorded = recording();
+    if (recorded === undefined) return { logs: [] };
     const { events, cutOffReason } = recorded;
     return { logs: positionsInMessages(events), cutOffReason, isCutOffByLoop: isCutOffByLoop(recorded) };
+  };
+  const positions = (): SeenPositions => {
+    const logs = positionsInStatus(sampler?.samples ?? []);
+    return logs.length === 0 ? inMessages() : { logs, fallback: inMessages };
   };
   const isBack = (node: string): boolean =>
     nodeReturns.some((seen) => seen.node === node && seen.state === 'back');
