@@ -47,7 +47,7 @@ it('adds up many senders', () => {
   const round: Round = (nodes, term) =>
     nodes.ask(`n${term - 1}`, `n${((term - 1) % 3) + 1}`, term, [1, 1], term === 2);
   expect(textOf(round, {}, { nodes: ['n1', 'n2', 'n3'] })).toContain(
-    'n1, n2 and n3 asked 3 nodes for 3 votes (1 granted, 2 refused)',
+    'n1, n2 and n3 asked each other for 3 votes (1 granted, 2 refused)',
   );
 });
 
