@@ -53,7 +53,7 @@ export function pageText(document: Document): string {
 ${titledVerdict(conclusion, headline, reason)}
 ${markupOf([...adviceLines(document), ...lead])}
 ${next && html`<p class="next"><strong>Next</strong>: ${code(withNpx(next))}</p>`}
-${warningList(warnings.map((text) => asSentence(shortened(text, 600))))}
+${warningList(warnings.map((text) => shortened(text, 600)))}
 </header>`,
     sections: sections.flatMap((section) => renderSection(section)?.markup ?? []),
     footer: 'The linked reports are in directories next to this file.',

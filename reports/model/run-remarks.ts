@@ -17,17 +17,19 @@ import { unconnectedNodes } from './unconnected-nodes.ts';
 export const reproducibleNote =
   'reproducible: the same seed produced an identical run, down to each system call';
 
-/** Sentences that are safe to print. */
+/** Safe to print. An event keeps its spelling, since it may begin with a name. */
 export function runWarnings(run: TestRun, max = 200): readonly string[] {
   const { excused = [], sentence } = run.verdict;
   const all = [
-    ...[thinEvidence(run), partialHistory(run), unconnectedNodes(run)].flat(),
+    ...[thinEvidence(run), partialHistory(run), unconnectedNodes(run)].flat().map(asSentence),
     ...textsAt('warning', runGaps(run)),
     ...excusedWarnings(excused.filter((event) => !event.exception || !sentence.includes(event.sentence))),
-    ...(run.notes ?? []).filter((note) => !answerNotes(run).includes(note) && !isDetail(note)),
+    ...(run.notes ?? [])
+      .filter((note) => !answerNotes(run).includes(note) && !isDetail(note))
+      .map(asSentence),
   ];
   const more = all.length > max ? [`and ${all.length - max} more, which --json lists`] : [];
-  return [...all.slice(0, max), ...more].map((text) => asSentence(safeLine(shortened(text, 1_000))));
+  return [...all.slice(0, max), ...more].map((text) => safeLine(shortened(text, 1_000)));
 }
 
 /** The notes that continue the verdict. Any other is a warning, unless `isDetail` says otherwise. */

@@ -53,7 +53,7 @@ export function remarkParts(run: TestRun, { listsDetails = false, maxWarnings = 
   const warnings = runWarnings(run, maxWarnings);
   const events = listedEvents(excused).filter((event) => levelOf(event) === 'detail');
   const details = listsDetails
-    ? [...list(excusedTitle, events.map(excusedLine)), ...textsAt('detail', runGaps(run)).map(lineOf)]
+    ? [...list(excusedTitle, events.map(excusedLine), String), ...textsAt('detail', runGaps(run)).map(lineOf)]
     : excusedCount(excused);
   return [...(warnings.length === 0 ? [] : [{ title: 'Warnings', lines: warnings }]), ...details];
 }
@@ -108,11 +108,11 @@ function excerptOf(place: string, lines: readonly string[]): Part[] {
 
 const maxListed = 20;
 
-export function list(title: string, clauses: readonly string[]): Part[] {
+export function list(title: string, clauses: readonly string[], spell = lineOf): Part[] {
   if (clauses.length === 0) return [];
   const more = clauses.length - maxListed;
   return [
-    { title, lines: [...clauses.slice(0, maxListed).map(lineOf), ...(more > 0 ? [`and ${more} more`] : [])] },
+    { title, lines: [...clauses.slice(0, maxListed).map(spell), ...(more > 0 ? [`and ${more} more`] : [])] },
   ];
 }
 

@@ -94,7 +94,7 @@ export async function runCampaign(
   using progress = new CampaignProgress(status, () => ({ ...recorder.result(), findings: news.findings }));
   const observe: ObserveTrial = (trial) => ({
     ...progress.running.add(trialName(trial)),
-    onOverdue: () => status.print(`${trialName(trial)} has yet to finish its recovery, so it gets more time`),
+    onOverdue: () => say(`${trialName(trial)} has yet to finish its recovery, so it gets more time`),
     onChecked(line) {
       news.announce(withAcceptance(line, prepared));
       if (news.findings > 0) noteViolation();
