@@ -1,7 +1,7 @@
 // What to change so that a gate without a verdict gets one. Pure.
 
-import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import type { Checklist, ChecklistItem } from '../../../../checkers/checklist.ts';
+import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 
@@ -25,8 +25,10 @@ export function gateAdvice(verdict: GateVerdict): readonly string[] {
       ? [`fix the adapter or the store, and then ${resume}`]
       : adviceOnCampaign(open)),
     ...(isFuzzingOpen ? [resume] : []),
-    ...missing.map((what) => `the gate lacks ${what}: add such a test, or change the requirement`),
   ];
+  // A requirement is usually missing only because its runs have no verdict.
+  if (lines.length === 0 && missing.length > 0)
+    return [`the gate lacks ${list(missing)}: add such a test, or change the requirement`];
   return [...new Set(lines)].slice(0, maxLines);
 }
 

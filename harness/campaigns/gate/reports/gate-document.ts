@@ -98,7 +98,7 @@ export function gateDocument(verdict: GateVerdict, directory: string, runs: RunD
       ...excusedWarnings(excused),
       // The tests and the campaign have the same warnings about an adapter.
       ...new Set([...verdict.notes, ...(campaign ? campaignWarnings(campaign) : [])]),
-    ],
+    ].map((text) => text.replace(/^warning: /i, '')),
     details: [
       ...(conclusion === 'valid' ? [] : [guarantees]),
       { ...faultsSection, blocks: verdict.bySystem.flatMap(faultCountBlocks) },
