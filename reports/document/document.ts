@@ -123,15 +123,23 @@ export function adviceLines({ advice }: Document): readonly string[] {
 }
 
 /** What the text formats show below the list of tests. */
-export function textSections({ tests, answer, warnings }: Document): readonly DocumentSection[] {
+export function textSections({ conclusion, tests, answer, warnings }: Document): readonly DocumentSection[] {
   // Each section has its own limit, so many failed tests hide no finding.
   const failuresOf = (isOfCampaign: boolean): Blocks =>
     failedFirst(tests).flatMap(({ isCampaign = false, failures }) =>
       isCampaign === isOfCampaign ? failures : [],
     );
   return [
-    { id: 'failures', title: 'Failures', blocks: failuresOf(false) },
-    { id: 'findings', title: 'Found by fuzzing', blocks: failuresOf(true) },
+    {
+      id: 'failures',
+      title: conclusion === 'violation' ? 'Failures' : 'Tests without a verdict',
+      blocks: failuresOf(false),
+    },
+    {
+      id: 'findings',
+      title: conclusion === 'violation' ? 'Found by fuzzing' : 'Trials without a verdict',
+      blocks: failuresOf(true),
+    },
     ...answer,
     { id: 'warnings', title: 'Warnings', blocks: [{ kind: 'list', rows: warnings }] },
   ];

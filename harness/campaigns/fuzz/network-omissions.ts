@@ -10,7 +10,12 @@ export function networkOmissions(extent: Extent | undefined): readonly Omission[
   const name = 'partitions and other network faults';
   if (extent.nodes.every((size) => size === 1))
     return [
-      { level: 'warning', kind: 'other', name: `replication, ${name}`, why: 'every run had only 1 node' },
+      {
+        level: 'warning',
+        kind: 'other',
+        name: `replication, ${name}`,
+        why: 'every run with a verdict had only 1 node',
+      },
     ];
   const planned = Object.entries(extent.faults).filter(([fault]) => hitsOnlyLinks(faultTraits(fault)));
   if (planned.some(([, count]) => count > 0)) return [];

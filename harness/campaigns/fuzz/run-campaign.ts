@@ -88,7 +88,7 @@ export async function runCampaign(
   // A gate has named its directory, and its result says what was exercised, so a terminal need not keep these lines.
   const say = (text: string): void => (isInGate ? status.show(text) : status.print(text));
   for (const line of introduction(prepared, directory)) say(line);
-  const gaps = textsAt('warning', omissionRemarks(target.omissions ?? [], 'unknown'));
+  const gaps = textsAt('warning', omissionRemarks(target.omissions ?? [], 'valid'));
   for (const note of [...target.notes, ...gaps]) say(note);
   const news = new CampaignNews(status.print, say);
   using progress = new CampaignProgress(status, () => ({ ...recorder.result(), findings: news.findings }));

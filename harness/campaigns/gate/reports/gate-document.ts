@@ -123,8 +123,8 @@ function leadOf({ gate, tests, campaign, conclusion, extent, excused }: GateVerd
   const images = imagesOf(tests, campaign).flatMap((code) => [' ', { code }]);
   const commit = commitText(gate);
   return [
-    // The headline of a valid gate has it.
-    conclusion !== 'valid' && hasRuns(extent) && `Tested: ${extentText(extent)}`,
+    // The headline of a valid gate has it, and it leaves out the runs without a verdict.
+    conclusion === 'violation' && hasRuns(extent) && `Tested: ${extentText(extent)}`,
     commit && { kind: 'paragraph', text: ['Commit: ', { code: commit }], ...inFiles },
     images.length > 0 && { kind: 'paragraph', text: ['Tested images:', ...images], ...inFiles },
     ...excusedLead(excused),
