@@ -1,5 +1,5 @@
-import { conclusionLooks } from '../html/icons.ts';
 import { describe, expect, it } from 'vitest';
+import { conclusionLooks } from '../html/icons.ts';
 import { type Block, type Document, onPage } from './document.ts';
 import { markdownText } from './markdown.ts';
 import { pageText } from './page.ts';
@@ -17,9 +17,11 @@ function documentOf(blocks: readonly Block[], text = 'plain'): Document {
     reason: text,
     sentence: `VALID: ${text}`,
     warnings: [text],
- advice: [text],
- tests: [{ id: 'a', look: conclusionLooks.valid, name: text, scope: text, time: '1s', note: text, failures: [] }],
- details: [],
+    advice: [text],
+    tests: [
+      { id: 'a', look: conclusionLooks.valid, name: text, scope: text, time: '1s', note: text, failures: [] },
+    ],
+    details: [],
     lead: [],
     answer: [{ id: 'all', title: 'All', blocks }],
     cases: [{ ...identity, startedAt: '', ms: 0, properties: {}, blocks: [] }],

@@ -14,7 +14,11 @@ const event = (sentence: string, count: number, kind?: LoggedException['kind']):
 it('lists a programming error first and then the rarest events, and warns only of the error', () => {
   const exits = [9, 3, 7, 1, 5].map((count) => event(`exit ${count}`, count));
   const events = [event('refused', 1, 'outage'), ...exits, event('KeyError', 100, 'bug')];
-  expect(listedEvents(events).map(({ sentence }) => sentence).join()).toBe('KeyError,exit 1,exit 3,exit 5,exit 7,exit 9,refused');
+  expect(
+    listedEvents(events)
+      .map(({ sentence }) => sentence)
+      .join(),
+  ).toBe('KeyError,exit 1,exit 3,exit 5,exit 7,exit 9,refused');
   expect(excusedWarnings(events)).toEqual([expect.stringMatching(/^KeyError/)]);
   expect(excusedCount(events)).toEqual(['Excused: 6 events, listed in the report.']);
 });

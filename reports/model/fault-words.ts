@@ -1,7 +1,7 @@
 // Says what a fault did, from the evidence that its call recorded: "cut n1 from n2 and n3", and not "partition".
 
 import { sidesOf } from '../../checkers/faults/connectivity.ts';
-import { type Evidence, type FaultRecord } from '../../checkers/faults/fault-record.ts';
+import type { Evidence, FaultRecord } from '../../checkers/faults/fault-record.ts';
 import { affectedTargets } from '../../checkers/faults/fault-spans.ts';
 import { isJsonObject, type Json } from '../../checkers/json.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';

@@ -58,8 +58,8 @@ describe('a gate', { timeout: 300_000 }, () => {
     expect(stderr.match(/^::error title=fails/gm)).toHaveLength(1);
     expect(stderr.match(/^::warning title=/gm)).toHaveLength(2);
     expect(await readFile(join(place.path, 'step.md'), 'utf8')).toBe(await latest('all', 'summary.md'));
-    // Two more cases are the failovers of two systems, for which these tests are too short.
-    expect(await latest('all', 'junit.xml')).toContain('tests="6" failures="1" errors="2"');
+    // The skipped cases are two failovers, deletes and large values.
+    expect(await latest('all', 'junit.xml')).toContain('tests="8" failures="1" errors="2"');
     const { results } = JSON.parse(await latest('all', 'gate.json')) as Gate;
     const attempts = Object.entries(results).map(([name, result]) => [
       name.split('-')[0],

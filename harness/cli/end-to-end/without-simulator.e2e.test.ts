@@ -32,7 +32,7 @@ it.each(["environment: 'sim'", "nemesis: ['slow-disk']"])(
     await using place = await project(fuzz);
     const { exitCode, stdout } = await place.startWith(withoutDocker, 'gate');
     expect(oneLine(stdout)).toMatch(
-      / UNKNOWN: the gate needs the simulator, which cannot run here .* Reason: .* darwin .* tried Docker instead, which also failed: no Docker engine/,
+      /\bUNKNOWN: the gate needs the simulator, which cannot run here .* Reason: .* darwin .* tried Docker instead, which also failed: no Docker engine/,
     );
     expect(stdout.match(/Reason:/g)).toHaveLength(1);
     expect(exitCode).toBe(exitCodes.unknown);

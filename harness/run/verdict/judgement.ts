@@ -15,7 +15,7 @@ import { uncheckedWords } from '../../../checkers/evidence/evidence.ts';
 import { distinctEvents, type ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { type ItemEvidence, noEvidence } from '../../../checkers/item-evidence.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import { type Ruling } from './excuses.ts';
+import type { Ruling } from './excuses.ts';
 import { tolerated } from './listed-excuses.ts';
 import { idleReadsCheck, majorityCheck } from './signatures.ts';
 
