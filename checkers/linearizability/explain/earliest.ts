@@ -21,7 +21,10 @@ export function withEarliestFirst<State>(
     shape === worst.shape && formerShape === worst.formerShape && validIf === undefined;
   let earliest = ranked.filter(isAlike).reduce((a, b) => (endOf(b) < endOf(a) ? b : a));
   for (const proof of proofs.slice(0, MAX_TRIED_PROOFS)) {
-    if (proof.shrunk.culprit.completedAt >= endOf(earliest)) break;
+    const { completedAt } = proof.shrunk.culprit;
+    // A second proof for the same read cites the first write that it missed, which shows how stale it was.
+    if (completedAt > endOf(earliest) || (completedAt === endOf(earliest) && ranked.includes(earliest)))
+      break;
     const found = explain(proof);
     if (found !== undefined && isAlike(found)) earliest = found;
   }

@@ -285,7 +285,7 @@ it('takes a write for lost only if it was not replaced before it was missed', as
     2 invoke k3: read
     2 ok k3: read ${last}`;
   expect((await explained(after(3), casRegister(), 200)).sentence).toBe(
-    'stale read on key k3: process 2 read 1 and missed the write of 3 that process 1 had completed 200 ms earlier',
+    'stale read on key k3: process 2 read 1 and missed the write of 2 that process 1 had completed 600 ms earlier',
   );
   expect((await explained(after(1), casRegister(), 200)).shape).toBe('lost-write');
 });
