@@ -44,11 +44,14 @@ function run(
     update: (self, context, event) =>
       self.around(self.inner.update(context, { ...event, node: `n${answeredBy(event)}` })),
   });
-  const ops = simulate(pipe(readBacks.reduce(informed, traffic), onClients, withNodes), {
-    threads,
-    maxOps: Infinity,
-    reply: (call) => ({ afterNanos: 1e6, outcome: override(call) ?? apply(call) }),
-  }).filter(({ type }) => type !== 'invoke');
+  const ops = simulate(
+    pipe(readBacks.map(({ reads }) => reads).reduce(informed, traffic), onClients, withNodes),
+    {
+      threads,
+      maxOps: Infinity,
+      reply: (call) => ({ afterNanos: 1e6, outcome: override(call) ?? apply(call) }),
+    },
+  ).filter(({ type }) => type !== 'invoke');
   const during = ops.slice(0, calls);
   return { during, atEnd: ops.slice(calls), deleted: keysOf(during.filter(({ f }) => f === 'delete')) };
 }

@@ -204,7 +204,7 @@ describe('the register workload', () => {
 describe('keys that are written once', () => {
   /** Two seconds of calls on three nodes, and the reads at the end. */
   function callsOn(reply: (op: Op, turn: number) => Reply, changes: Partial<WorkloadSize> = {}) {
-    const { generator, readBacks: [readBack = none] = [] } = registerWorkload(
+    const { generator, readBacks: [{ reads: readBack } = { reads: none }] = [] } = registerWorkload(
       size({ nodes: 3, concurrency: 6, hasWitnessKey: true, ...changes }),
     );
     const traffic = pipe(generator, stagger(5, Stream.of(1)), timeLimit(2_000));

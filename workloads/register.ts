@@ -92,6 +92,7 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
       key,
     }));
   const hasDeletes = !mayLag && size.hasDeletes === true;
+  const copies = Math.min(nodes, concurrency);
   const additions = [
     ...(addsKeys ? [withAddedKeys] : []),
     ...(hasDeletes ? [withDeletedKeys(size.values, stream.fork('deletes'))] : []),
@@ -105,8 +106,8 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
     finalReadsOf,
     readOf: (key) => ({ ...read, key }),
     readBacks: [
-      ...(hasWriteOnceKeys && !waits ? [readingBack(false)] : []),
-      ...(hasDeletes ? [readingDeletedKeys(Math.min(nodes, concurrency))] : []),
+      ...(hasWriteOnceKeys && !waits ? [{ reads: readingBack(false) }] : []),
+      ...(hasDeletes ? [{ reads: readingDeletedKeys(copies), copies }] : []),
     ],
     ...(waits && readsOnEachNode(size, { firstRound, writes: ['write', 'cas'], readsOf })),
     checker: { checker: 'linearizable', model: 'cas-register' },

@@ -20,7 +20,11 @@ export interface Workload extends api.Workload {
   /** The reads that show what has become of a key, for a run that stops at a missed write. */
   readonly finalReadsOf?: (key: string) => OpGenerator;
   /** Rounds of reads after the final phase, each at the rate of the test and for up to the final timeout. They get all earlier events. */
-  readonly readBacks?: readonly OpGenerator[];
+  readonly readBacks?: readonly {
+    readonly reads: OpGenerator;
+    /** How many nodes get each read. They count as one toward the rate. */
+    readonly copies?: number;
+  }[];
   /** Ends the final phase, and `recheck`. Default: a fixed time limit. */
   readonly finalTimeLimit?: (timeoutMs: () => number, onTimeout: OpGenerator) => Wrapper;
 }

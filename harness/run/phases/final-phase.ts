@@ -53,7 +53,7 @@ export function thenReadBack({ workload, rate, finalMs }: ScheduleOptions): Wrap
   const { readBacks = [], closingGenerator } = workload;
   const rounds = closingGenerator
     ? [closingGenerator]
-    : readBacks.map((reads) => pipe(reads, delay(1000 / rate), timeLimit(finalMs)));
+    : readBacks.map(({ reads, copies = 1 }) => pipe(reads, delay(1000 / rate / copies), timeLimit(finalMs)));
   return (earlier) => rounds.reduce((before, calls) => informed(before, finalCalls(calls)), earlier);
 }
 
