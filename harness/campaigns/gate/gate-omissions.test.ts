@@ -128,7 +128,7 @@ it('lists a setting unless a test that was given it has read it', () => {
 
 it.each([
   ['warning', 'valid', true],
-  ['warning', 'unknown', false],
+  ['warning', 'unknown', true],
   ['warning', 'violation', false],
   ['detail', 'valid', false],
 ] as const)('a gap that is a %s stands beside the verdict %s: %s', (level, conclusion, isShown) => {

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { Conclusion } from '../../../checkers/checklist.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { type Remark, type RemarkLevel, remarkLevels } from '../../../checkers/remark.ts';
+import { levelOfGap, type Remark, type RemarkLevel, remarkLevels } from '../../../checkers/remark.ts';
 import { groupBy } from '../../core/group-by.ts';
 
 export const omissionShape = v.object({
@@ -49,10 +49,8 @@ export function omissionsByReason(
   });
 }
 
-/** Only a pass is weakened by them. Without a verdict, most of them follow from the runs that reached none. */
 export function omissionRemarks(omissions: readonly Omission[], conclusion: Conclusion): readonly Remark[] {
-  return [...groupBy(omissions, ({ level }) => (conclusion === 'valid' ? level : 'detail'))].flatMap(
-    ([level, group]) =>
-      omissionsByReason(group).map(({ what, why }) => ({ level, text: `Not checked: ${what} (${why})` })),
+  return [...groupBy(omissions, ({ level }) => levelOfGap(level, conclusion))].flatMap(([level, group]) =>
+    omissionsByReason(group).map(({ what, why }) => ({ level, text: `Not checked: ${what} (${why})` })),
   );
 }

@@ -87,5 +87,6 @@ export function historyUnder(plan: TestPlan, { refuses, forgets }: Habits = {}) 
       outcome: outcomeOf(call),
     }),
   }).map((op): Op => (op.process === 'nemesis' && op.type === 'ok' ? { ...op, type: 'info' } : op));
-  return { ops, history: History.of(ops) };
+  // A real clock has whole nanoseconds, even if the pause between two calls does not.
+  return { ops, history: History.of(ops.map((op) => ({ ...op, time: Math.round(op.time) }))) };
 }
