@@ -9,13 +9,13 @@ type SizeOptions = Pick<FuzzOptions, 'nodes' | 'sizes'>;
 /** The smallest cluster that survives the loss of a node. */
 const minReplicated = 3;
 
-/** In ascending order. All trials draw from the same faults, so a cluster that is too small for those of a larger one is left out. */
+/** In ascending order. All trials draw from the same faults, so a cluster that is too small for them is left out. */
 export function drawnSizes({ sizes = [] }: SizeOptions): readonly number[] {
   const min = Math.min(minReplicated, Math.max(...sizes));
   return [...new Set(sizes)].filter((size) => size >= min).sort((a, b) => a - b);
 }
 
-/** Those of the opening and of most trials. Undefined if the options leave that to the campaign. */
+/** The nodes that the opening and most trials have. Undefined if the options leave that to the campaign. */
 export function mainNodes(options: SizeOptions): FuzzOptions['nodes'] {
   return options.nodes ?? drawnSizes(options)[0];
 }

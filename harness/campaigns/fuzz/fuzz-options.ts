@@ -102,7 +102,7 @@ export const fuzzOptions = {
   }),
   nodes: needingSystem({
     ...settings.nodes,
-    defaultText: "those of the configuration's tests, or as --sizes says",
+    defaultText: "as in the configuration's tests, or as --sizes says",
     effect: 'search',
   }),
   sizes: needingSystem({

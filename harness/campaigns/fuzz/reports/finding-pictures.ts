@@ -26,7 +26,7 @@ export interface RunDetails {
 const maxPictures = 10;
 const checkBudget = { timeMs: 20_000, memoryBytes: 2 ** 30 };
 
-/** A violation in a run, whose directory is relative to that of the page. */
+/** The run is relative to the page's directory. */
 export type SavedViolation = readonly [run: string, signature: string];
 
 /** `prefix` leads to the campaign's directory. */
