@@ -3,6 +3,7 @@
 import { checkRaftInSlices, type RaftFindings } from './check-raft.ts';
 import type { ElectionHabits } from './dialect/election-habits.ts';
 import type { RaftRecording } from './events.ts';
+import { asEndlessChange } from './members/requested-change.ts';
 import type { Breach } from './rule-names.ts';
 import type { Circumstances } from './rules/knowledge.ts';
 import type { Sliced } from './slices.ts';
@@ -35,11 +36,11 @@ export function* checkPrefix(
   const { breaches, messages, unreadKinds, cases } = findings;
   if (breaches.length === 0 || messages < minMessages || unreadKinds.length > 0)
     return { findings, settled: [] };
-  const lenient = yield* checkRaftInSlices(recording, possible, (dialect) => ({
+  // The leader may already have made an entry that changes the members.
+  const changing = { ...possible, requestedChanges: [asEndlessChange(possible.requestedChanges)] };
+  const lenient = yield* checkRaftInSlices(recording, changing, (dialect) => ({
     ...dialect,
     ...(cases['two-leaders'] < minLeaders && lenientElections),
-    // One such entry lowers the majorities of the whole run.
-    hasConfigurationEntries: true,
   }));
   const settled = breaches.filter(({ rule }) => lenient.breaches.some((each) => each.rule === rule));
   return { findings, settled };

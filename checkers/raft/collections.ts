@@ -50,3 +50,20 @@ export class RecentMap<Key, Value> {
     this.#older.delete(key);
   }
 }
+
+/** A set of log indexes, with one bit for each. */
+export class IndexSet {
+  size = 0;
+  readonly #words = new Map<number, number>();
+
+  /** Returns whether the index is new. */
+  add(index: number): boolean {
+    const key = Math.floor(index / 32);
+    const bit = 1 << (index - key * 32);
+    const word = this.#words.get(key) ?? 0;
+    if ((word & bit) !== 0) return false;
+    this.#words.set(key, word | bit);
+    this.size++;
+    return true;
+  }
+}

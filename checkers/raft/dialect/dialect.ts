@@ -3,12 +3,15 @@
 
 import { DefaultMap } from '../collections.ts';
 import { groupOf, type RaftEvent } from '../events.ts';
+import { ChangeSurvey, type LoggedChange } from '../members/logged-changes.ts';
 import { eventsPerSlice, type Sliced } from '../slices.ts';
 import { type ElectionHabits, ElectionSurvey } from './election-habits.ts';
 import { type ReplyHabits, ReplySurvey } from './reply-habits.ts';
 import { type Spelling, SpellingSurvey } from './spelling.ts';
 
-export type Dialect = Spelling & ElectionHabits & ReplyHabits;
+export type Dialect = Spelling &
+  ElectionHabits &
+  ReplyHabits & { readonly loggedChanges: readonly LoggedChange[] };
 
 /** By the name of the group. If there is only one, all events belong to it. */
 export function* dialectsOf(events: Iterable<RaftEvent>): Sliced<ReadonlyMap<string, Dialect>> {
@@ -39,15 +42,22 @@ class Survey {
   readonly #spelling = new SpellingSurvey();
   readonly #elections = new ElectionSurvey();
   readonly #replies = new ReplySurvey();
+  readonly #changes = new ChangeSurvey();
 
   add(event: RaftEvent): void {
     this.#elections.add(event);
     if (event.kind === 'start') return;
     this.#spelling.add(event.message);
     this.#replies.add(event);
+    this.#changes.add(event);
   }
 
   result(): Dialect {
-    return { ...this.#spelling.result(), ...this.#elections.result(), ...this.#replies.result() };
+    return {
+      ...this.#spelling.result(),
+      ...this.#elections.result(),
+      ...this.#replies.result(),
+      loggedChanges: this.#changes.result(),
+    };
   }
 }

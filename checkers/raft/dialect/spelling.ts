@@ -27,7 +27,6 @@ export interface Spelling {
   /** Followers give the end of their log in every reply, so a zero there is not a field that was left unset. */
   readonly repliesWithLastIndex: boolean;
   readonly hasSnapshots: boolean;
-  readonly hasConfigurationEntries: boolean;
 }
 
 export class SpellingSurvey {
@@ -46,7 +45,6 @@ export class SpellingSurvey {
     acknowledgesWithTerm: false,
     showsRefusals: false,
     hasSnapshots: false,
-    hasConfigurationEntries: false,
   };
 
   add(message: RaftMessage): void {
@@ -59,7 +57,6 @@ export class SpellingSurvey {
   }
 
   #addAppend({ prev, omitsIndex, commit, entries }: Append): void {
-    this.#found.hasConfigurationEntries ||= entries.some((entry) => entry.isConfiguration);
     this.#commitsBelowZero ||= commit === -1;
     this.#sendsEntryZero ||= entries.length > 0 && (prev?.index ?? -1) === -1;
     if (prev === undefined) return;

@@ -106,7 +106,10 @@ export class CommitRules {
       );
       return undefined;
     }
-    this.#knowledge.count('commit-without-majority');
+    const holders = this.#replicas.holders(reign, index, 'possible');
+    if (isJustified && entry.term === term)
+      this.#knowledge.countMajority('commit-without-majority', reign, holders.length + 1);
+    else this.#knowledge.count('commit-without-majority');
     const firstNew = this.#knowledge.entryOf(
       reign,
       Math.max(this.#replicas.announced(reign), this.#heardBy(leader)) + 1,
@@ -115,7 +118,6 @@ export class CommitRules {
       this.#knowledge.count('old-term-committed');
     if (isJustified) return undefined;
 
-    const holders = this.#replicas.holders(reign, index, 'possible');
     const causes = this.#replicas.lastAcknowledgments(reign);
     const committed = `as the leader of term ${term}, ${leader} committed ${entryText(entry)}`;
     if (holders.length + 1 >= quorum) {

@@ -124,7 +124,7 @@ export class ElectionRules {
   }
 
   #beginReign(reign: Reign, at: number): Finding | undefined {
-    const { leader, term, quorum, notBefore } = reign;
+    const { leader, term, minVotes: quorum, notBefore } = reign;
     const { dialect, doubts } = this.#knowledge;
     const ballots = [...this.#ballots.of(leader).values()];
     const voteIn = ({ grants }: Ballot) => grants.find((grant) => mayGrant(grant, term, dialect));
@@ -146,11 +146,12 @@ export class ElectionRules {
       doubts.set('some elections', `${message} may have been a vote`);
       return ofRivals;
     }
-    if (quorum > 1) this.#knowledge.count('leader-without-majority');
     if (votes >= quorum) {
+      if (quorum > 1) this.#knowledge.countMajority('leader-without-majority', reign, votes);
       const needsOwnVote = quorum > 1 && maxVotes === quorum;
       return (needsOwnVote ? this.#castVote(leader, term, { candidate: leader, at }) : undefined) ?? ofRivals;
     }
+    this.#knowledge.count('leader-without-majority');
     // It may have counted a vote of another term, a refusal or a pre-vote.
     const counted = ballots.map(
       (ballot) =>

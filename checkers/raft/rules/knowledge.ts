@@ -4,16 +4,17 @@ import { DefaultMap } from '../collections.ts';
 import type { Dialect } from '../dialect/dialect.ts';
 import { type Append, endOf, type Position, type RaftRecording } from '../events.ts';
 import { LogTree } from '../log-tree.ts';
+import { Majorities, type Mandate } from '../members/majorities.ts';
+import { asEndlessChange, type RequestedChange } from '../members/requested-change.ts';
 import type { Breach, RaftRuleName } from '../rule-names.ts';
-import type { MessageStep, Step } from '../steps.ts';
+import { is, type MessageStep, type Step } from '../steps.ts';
 import { UnreadMessages } from './unread-messages.ts';
 
 /** What the run did to the nodes, as far as it changes what they owe. */
 export interface Circumstances {
   /** By node, the time from which it may restart without its state. */
   readonly stateLostAt: ReadonlyMap<string, number>;
-  /** The nodes that were removed from the cluster at some time, or added to it. */
-  readonly changedMembers: readonly string[];
+  readonly requestedChanges: readonly RequestedChange[];
   /** Infinity if the run had no faults. */
   readonly firstFaultAt: number;
   /** In order of time. */
@@ -22,7 +23,7 @@ export interface Circumstances {
 
 export const undisturbed: Circumstances = {
   stateLostAt: new Map(),
-  changedMembers: [],
+  requestedChanges: [],
   firstFaultAt: Infinity,
   commitSamples: [],
 };
@@ -35,16 +36,11 @@ export interface CommitSample {
 }
 
 /** One node's leadership in one term. */
-export interface Reign {
-  readonly leader: string;
-  readonly term: number;
+export interface Reign extends Mandate {
   /** The step that sent its first append. */
   since: number | undefined;
   /** The leader sent nothing in this term up to that step, not even an unread message. */
   notBefore: number;
-  /** The fewest nodes that may be a majority. */
-  quorum: number;
-  voters: readonly string[];
   /** The last entry that the leader is known to have. */
   last: Position | undefined;
 }
@@ -66,9 +62,6 @@ export function finding(
   return { rule, fact, causes, ...(index !== undefined && { index }) };
 }
 
-/** While members change, a majority may be that of only three nodes. */
-const smallCluster = 3;
-
 export class Knowledge {
   readonly dialect: Dialect;
   readonly source: RaftRecording['source'];
@@ -86,10 +79,7 @@ export class Knowledge {
   /** A node has restarted without its state, after which the group as a whole guarantees nothing. */
   hasLostState = false;
   #maxIndex = -Infinity;
-  /** By node, the first term in whose election it took part. */
-  readonly #voterSince = new Map<string, number>();
-  #firstVoterCount: number | undefined;
-  readonly #candidacies = new Map<string, { readonly term: number; readonly last: Position | undefined }>();
+  readonly #majorities: Majorities;
   /** By node, the latest term in which it has received an append or a snapshot. */
   readonly #followedTerms = new Map<string, number>();
   readonly #startedAt = new Map<string, number>();
@@ -98,6 +88,12 @@ export class Knowledge {
     this.dialect = dialect;
     this.source = source;
     this.circumstances = circumstances;
+    const { requestedChanges } = circumstances;
+    const hasTimes = source === 'network' || requestedChanges.length === 0;
+    this.#majorities = new Majorities(
+      dialect,
+      hasTimes ? requestedChanges : [asEndlessChange(requestedChanges)],
+    );
   }
 
   count(rule: RaftRuleName): void {
@@ -105,6 +101,7 @@ export class Knowledge {
   }
 
   learn(step: Step): void {
+    this.#majorities.learn(step);
     if (step.kind === 'start') {
       if (this.forgets(step)) {
         this.hasLostState = true;
@@ -114,14 +111,11 @@ export class Knowledge {
       return;
     }
     const { kind, node, peer, message } = step;
-    if (message.type === 'vote' || (message.type === 'vote-reply' && message.granted))
-      this.#addVoters([node, peer], message.term ?? Infinity);
-    if (message.type === 'vote' && kind === 'send' && !message.isPreVote)
-      this.#candidacies.set(node, { term: message.term, last: message.last });
     if (kind === 'receive' && (message.type === 'append' || message.type === 'snapshot'))
       this.#followedTerms.set(node, Math.max(message.term, this.#followedTerms.get(node) ?? 0));
     // Only an append shows who leads: a follower may send a snapshot or a heartbeat.
     if (message.type === 'append' && step.sentAs === undefined) this.#addAppend(step, message);
+    if (is(step, 'send', 'append')) this.#showMembers(step);
     if (message.type === 'snapshot') {
       this.logs.add(message.last);
       this.#extend(this.reignOf(kind === 'send' ? node : peer, message.term), message.last);
@@ -129,10 +123,11 @@ export class Knowledge {
     this.unread.learn(step, this.#maxIndex);
   }
 
-  #addVoters(nodes: readonly string[], term: number): void {
-    for (const node of nodes)
-      if (this.dialect.voters.has(node))
-        this.#voterSince.set(node, Math.min(term, this.#voterSince.get(node) ?? Infinity));
+  #showMembers(step: MessageStep<Append>): void {
+    const { term, commit = -Infinity } = step.message;
+    const reign = this.reignOf(step.node, term);
+    if (reign?.last !== undefined)
+      this.#majorities.addAppend(reign, step, reign.last, this.entryOf(reign, commit));
   }
 
   #addAppend({ kind, node, peer, number }: MessageStep, message: Append): void {
@@ -164,7 +159,16 @@ export class Knowledge {
   }
 
   #beginReign(leader: string, term: number): Reign {
-    const reign = { leader, term, since: undefined, notBefore: -1, voters: [], quorum: 1, last: undefined };
+    const reign = {
+      leader,
+      term,
+      since: undefined,
+      notBefore: -1,
+      voters: [],
+      minVotes: 1,
+      quorum: 1,
+      last: undefined,
+    };
     this.reigns.of(term).push(reign);
     return reign;
   }
@@ -173,10 +177,10 @@ export class Knowledge {
     const { leader, term } = reign;
     reign.since = since;
     reign.notBefore = this.unread.enteredAfter(leader, term);
-    reign.voters = [...this.#voterSince].flatMap(([node, first]) => (first <= term ? node : []));
-    reign.quorum = this.#quorum(reign.voters);
-    const candidacy = this.#candidacies.get(leader);
-    const last = candidacy?.term === term && this.dialect.isLastIndexComparable ? candidacy.last : undefined;
+    this.#majorities.establish(reign);
+    const last = this.dialect.isLastIndexComparable
+      ? this.#majorities.candidacyOf(leader, term)?.last
+      : undefined;
     // A store that numbers entries from 0 may give the length of the log.
     if (last !== undefined && this.dialect.emptyIndex === 0 && this.#isShown(last)) this.#extend(reign, last);
   }
@@ -185,18 +189,10 @@ export class Knowledge {
     return this.reigns.get(entry.term)?.some(({ last }) => last && this.logs.contains(last, entry)) === true;
   }
 
-  /** Only nodes that take part in elections count, which leaves out learners. */
-  #quorum(voters: readonly string[]): number {
-    const { changedMembers } = this.circumstances;
-    const count = voters.filter((node) => !changedMembers.includes(node)).length;
-    this.#firstVoterCount ??= voters.length;
-    const membersChange = changedMembers.length > 0 || this.dialect.hasConfigurationEntries;
-    if (membersChange && Math.floor(voters.length / 2) > Math.floor(Math.min(count, smallCluster) / 2))
-      this.doubts.set('the exact size of a majority', 'the members may have changed');
-    // The node that joined last may be missing from this leader's configuration.
-    const hasGrown = voters.length > this.#firstVoterCount;
-    const size = membersChange ? Math.min(count, smallCluster) : count - Number(hasGrown);
-    return Math.floor(size / 2) + 1;
+  /** Counts a case in which the leader had so many nodes on its side, unless that is a majority only for some of its possible members. */
+  countMajority(rule: RaftRuleName, reign: Reign, nodeCount: number): void {
+    if (this.#majorities.isEnough(nodeCount, reign)) this.count(rule);
+    else this.doubts.set('the exact size of a majority', 'the members may have changed');
   }
 
   /** A thread of a deposed leader may go on sending in the old term, from a log and a commit index that its successor has changed. */

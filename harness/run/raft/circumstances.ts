@@ -8,23 +8,26 @@ import { faultNames } from '../nemesis/registry.ts';
 import { isWait } from '../nemesis/waits.ts';
 import { isSample, type StatusLine } from '../status/status-file.ts';
 import type { JudgedRun } from '../verdict/excuse.ts';
+import { requestedChangesOf } from './requested-changes.ts';
 
 export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine[] = []): Circumstances {
   const { plan, timeline } = run;
   const timeOf = ({ index }: FaultCall): number => timeline.history.time(index);
   const stateLostAt = new Map<NodeName, number>();
-  const changedMembers = new Set<NodeName>();
   for (const band of plan.faults) {
     for (const { node, call } of hits(timeline.calls, band.from)) {
-      if (band.name === 'membership') changedMembers.add(node);
       if (mayDestroyState(band.name, node, run))
         stateLostAt.set(node, Math.min(timeOf(call), stateLostAt.get(node) ?? Infinity));
     }
   }
+  const changeNames = plan.faults.flatMap(({ name, from, to }) =>
+    name === 'membership' ? [...from, ...to] : [],
+  );
+  const changeCalls = timeline.calls.filter(({ f }) => changeNames.includes(f));
   const firstFault = timeline.calls.find(({ f }) => f !== 'phase' && !isWait(f));
   return {
     stateLostAt,
-    changedMembers: [...changedMembers],
+    requestedChanges: requestedChangesOf(timeline.history, changeCalls, plan.nodes),
     firstFaultAt: firstFault === undefined ? Infinity : timeOf(firstFault),
     commitSamples: statusLines
       .filter(isSample)
@@ -46,7 +49,7 @@ export function possibleCircumstancesOf(run: JudgedRun, actual: Circumstances): 
   return {
     ...actual,
     stateLostAt: new Map([...exposed.map((node) => [node, since] as const), ...actual.stateLostAt]),
-    changedMembers: faults.includes('membership') ? plan.nodes : actual.changedMembers,
+    requestedChanges: faults.includes('membership') ? [{ from: -Infinity, targets: plan.nodes }] : [],
   };
 }
 

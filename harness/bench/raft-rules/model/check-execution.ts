@@ -2,6 +2,7 @@
 
 import { checkRaft } from '../../../../checkers/raft/check-raft.ts';
 import type { RaftEvent, RaftMessage } from '../../../../checkers/raft/events.ts';
+import type { RequestedChange } from '../../../../checkers/raft/members/requested-change.ts';
 import type { RaftOverview } from '../../../../checkers/raft/overview/overview.ts';
 import { recognize } from '../../../../checkers/raft/reading/recognize.ts';
 import type { Breach } from '../../../../checkers/raft/rule-names.ts';
@@ -29,7 +30,12 @@ export function checkExecution(execution: Execution, spelling: Spelling, damage?
   const events = eventsOf(sightings, spelling);
   const { breaches, overview } = checkRaft(
     { source: spelling.view === 'network' ? 'network' : 'files', events },
-    { stateLostAt: new Map(), changedMembers: [], firstFaultAt: 0, commitSamples: [] },
+    {
+      stateLostAt: new Map(),
+      requestedChanges: execution.requestedChanges.map(inNanoseconds),
+      firstFaultAt: 0,
+      commitSamples: [],
+    },
   );
   return { execution, spelling, damage, sightings, events, breaches, overview };
 }
@@ -68,4 +74,8 @@ function read(content: Encoded | undefined): RaftMessage {
   if (message === undefined || others.length > 0)
     throw new Error(`expected to read one message from ${JSON.stringify(content)}`);
   return message;
+}
+
+function inNanoseconds({ from, targets, end }: RequestedChange): RequestedChange {
+  return { from: from * tickNs, targets, ...(end && { end: { ...end, time: end.time * tickNs } }) };
 }

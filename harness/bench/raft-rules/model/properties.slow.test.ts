@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { raftRuleNames } from '../../../../checkers/raft/rule-names.ts';
 import { knownMisses } from './known-misses.fixture.ts';
 import {
+  acceptsChangingMembers,
   acceptsCorrectModel,
+  changingScenario,
   correctScenario,
   describeCounterexample,
   findsBugInEverySpelling,
@@ -25,6 +27,7 @@ const maxSearchSeed = 1_000;
 
 const properties: readonly [title: string, property: Property][] = [
   ['accepts a correct model in any dialect, with any messages unreadable', acceptsCorrectModel],
+  ['accepts a correct model whose members change', acceptsChangingMembers],
   ['finds a bug in every spelling that carries the same facts', findsBugInEverySpelling],
   ['finds a breach despite unreadable messages long before it or between other nodes', keepsDoubtLocal],
 ];
@@ -38,6 +41,16 @@ describe('the model', { timeout }, () => {
       if (oracle.leaders.size >= 2 && oracle.committed.length >= 5) productiveRuns++;
     }
     expect(productiveRuns).toBeGreaterThan(0.8 * seeds.length);
+  });
+
+  it("keeps Raft's invariants while its members change", () => {
+    let changes = 0;
+    for (const seed of seeds) {
+      const { oracle, scenario } = execute(changingScenario(seed));
+      expect([...oracle.violations], JSON.stringify(scenario)).toEqual([]);
+      changes += oracle.committed.filter(({ entry }) => entry?.command === 'change').length;
+    }
+    expect(changes).toBeGreaterThan(0.5 * seeds.length);
   });
 
   it.each<[Bug, string]>([

@@ -7,6 +7,7 @@ import { packetsBetweenOthers, packetsLongBefore } from './distant-packets.ts';
 import { type Bug, bugNames, bugs } from './raft/bugs.ts';
 import { execute, type Scenario } from './raft/cluster.ts';
 import { drawHabits, type Habit } from './raft/habits.ts';
+import { drawMemberHabits } from './raft/members.ts';
 import { damageSome, drawDamage } from './wire/damage.ts';
 import { baselinesOf, describeSpelling, drawSpelling, fullSpelling } from './wire/spellings.ts';
 
@@ -28,6 +29,10 @@ export function correctScenario(seed: number): Scenario {
   return { seed, habits: drawHabits(randomFor(seed, 'habits')) };
 }
 
+export function changingScenario(seed: number): Scenario {
+  return { seed, habits: [...correctScenario(seed).habits, ...drawMemberHabits(randomFor(seed, 'members'))] };
+}
+
 export function withBug({ seed, habits }: Scenario, bug = randomFor(seed, 'bug').pick(bugNames)): Scenario {
   return { seed, bug, habits: [...new Set([...habits, ...(bugs[bug].needs ?? [])])] };
 }
@@ -46,12 +51,16 @@ function falseBreachIn(checked: CheckedExecution): Counterexample | undefined {
   return breach && { problem: 'false breach', breach, foundIn: checked };
 }
 
-export const acceptsCorrectModel: Property = (seed) => {
-  const readable = checkInDrawnSpelling(correctScenario(seed));
+export const acceptsCorrectModel: Property = (seed) => accepts(correctScenario(seed));
+
+export const acceptsChangingMembers: Property = (seed) => accepts(changingScenario(seed));
+
+function accepts(scenario: Scenario): ReturnType<Property> {
+  const readable = checkInDrawnSpelling(scenario);
   const { execution, spelling } = readable;
-  const damage = drawDamage(randomFor(seed, 'damage'), execution.trace);
+  const damage = drawDamage(randomFor(scenario.seed, 'damage'), execution.trace);
   return falseBreachIn(readable) ?? falseBreachIn(checkExecution(execution, spelling, damage)) ?? 'holds';
-};
+}
 
 export const findsBugInEverySpelling: Property = (seed) => {
   const spelled = checkInDrawnSpelling(withBug(correctScenario(seed)));

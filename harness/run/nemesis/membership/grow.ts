@@ -15,8 +15,11 @@ import { actOnNodes } from '../process/act-on-nodes.ts';
 import { startProcess } from '../process/start-process.ts';
 import { allFinished, awaitsCalm, type Roster } from './roster.ts';
 
+/** Stored histories are read by this reason. */
+export const noneRemoved = 'no node was removed';
+
 export async function grow(roster: Roster, timeoutMs: number, signal: AbortSignal): Promise<FaultOutcome> {
-  if (roster.removed.size === 0) return skipped('no node was removed');
+  if (roster.removed.size === 0) return skipped(noneRemoved);
   const { timer, nodeStates } = roster.context;
   const startedAt = timer.now();
   const held = [...roster.removed];

@@ -32,8 +32,15 @@ const catalogue = {
   'reuses-index': { rules: ['diverged'] },
 } as const satisfies Readonly<Record<string, BugTraits>>;
 
-export type Bug = keyof typeof catalogue;
+/** They take effect only with more than three voters, so they show whether the checker knows the members. */
+const ofMajorities = {
+  'two-votes-elect': { rules: ['leader-without-majority'] },
+  'two-copies-commit': { rules: ['commit-without-majority'] },
+} as const satisfies Readonly<Record<string, BugTraits>>;
 
-export const bugs: Readonly<Record<Bug, BugTraits>> = catalogue;
+export type Bug = keyof typeof catalogue | keyof typeof ofMajorities;
 
-export const bugNames = Object.keys(bugs) as readonly Bug[];
+export const bugs: Readonly<Record<Bug, BugTraits>> = { ...catalogue, ...ofMajorities };
+
+/** Those that a seed may draw. */
+export const bugNames = Object.keys(catalogue) as readonly Bug[];

@@ -1,5 +1,6 @@
 // Runs the model on a faulty network, in discrete ticks, and records a trace.
 
+import type { RequestedChange } from '../../../../../checkers/raft/members/requested-change.ts';
 import { type Random, Stream } from '../../../../core/random.ts';
 import type { Bug } from './bugs.ts';
 import { type Conditions, drawConditions } from './conditions.ts';
@@ -7,8 +8,10 @@ import { boot, handle, tick } from './event-loop.ts';
 import type { Habit } from './habits.ts';
 import { propose } from './leader.ts';
 import { bootstrapEntry, Log } from './log.ts';
+import type { Members } from './members.ts';
 import type { Message, Packet, TraceEvent } from './messages.ts';
 import type { Disk, RaftNode, World } from './node.ts';
+import { Operator } from './operator.ts';
 import { Oracle } from './oracle.ts';
 
 export interface Scenario {
@@ -21,6 +24,8 @@ export interface Execution {
   readonly scenario: Scenario;
   readonly trace: readonly TraceEvent[];
   readonly oracle: Oracle;
+  /** Their times are ticks. */
+  readonly requestedChanges: readonly RequestedChange[];
   /** The length of the trace when the bug first changed a node's behavior. Undefined if it never did. */
   readonly firstEffectAt: number | undefined;
 }
@@ -33,7 +38,7 @@ export function execute(scenario: Scenario): Execution {
 
 class Cluster implements World {
   readonly names: readonly string[];
-  readonly voters: readonly string[];
+  readonly firstMembers: Members;
   readonly habits: readonly Habit[];
   readonly random: Random;
   readonly oracle: Oracle;
@@ -47,6 +52,7 @@ class Cluster implements World {
   readonly #nodes = new Map<string, RaftNode>();
   readonly #agenda = Array.from({ length: runTicks }, (): (() => void)[] => []);
   readonly #trace: TraceEvent[] = [];
+  readonly #operator = new Operator(this);
   #isolated: readonly string[] = [];
   #calls = 0;
   #firstEffectAt: number | undefined;
@@ -60,10 +66,12 @@ class Cluster implements World {
     this.maxBatchSize = this.random.pick([1, 3, 10]);
     this.snapshotInterval = this.random.pick([3, 10, Infinity]);
     const hasLearners = this.habits.includes('learners');
-    this.names = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, hasLearners ? 5 : this.random.pick([3, 3, 5]));
-    this.voters = hasLearners ? this.names.slice(0, 3) : this.names;
+    const size = hasLearners ? 5 : this.random.pick([3, 3, 5]);
+    this.names = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, this.habits.includes('four-nodes') ? 4 : size);
+    const voters = hasLearners ? this.names.slice(0, 3) : this.names;
+    this.firstMembers = { voters, learners: this.names.slice(voters.length) };
     const disks = new Map(this.names.map((name) => [name, this.#initialDisk(name)]));
-    this.oracle = new Oracle(this.voters.flatMap((name) => disks.get(name) ?? []));
+    this.oracle = new Oracle(disks);
     for (const [name, disk] of disks) this.#start(name, disk);
   }
 
@@ -74,6 +82,8 @@ class Cluster implements World {
         tick(node);
         if (node.role === 'leader' && this.#happens('proposalRate'))
           propose(node, `set ${node.name} ${this.now}`);
+        if (node.role === 'leader' && node.term === Math.max(...this.oracle.leaders.keys()))
+          this.#operator.visit(node);
       }
       for (const action of actions) action();
       this.now++;
@@ -82,6 +92,7 @@ class Cluster implements World {
       scenario: this.#scenario,
       trace: this.#trace,
       oracle: this.oracle,
+      requestedChanges: this.#operator.history,
       firstEffectAt: this.#firstEffectAt,
     };
   }
@@ -153,7 +164,7 @@ class Cluster implements World {
   }
 
   #initialDisk(name: string): Disk {
-    const isBootstrapped = this.habits.includes('bootstrap-entry') && this.voters.includes(name);
+    const isBootstrapped = this.habits.includes('bootstrap-entry') && this.firstMembers.voters.includes(name);
     const log = new Log(isBootstrapped ? [bootstrapEntry] : []);
     return { term: log.last.term, vote: undefined, log };
   }

@@ -2,6 +2,7 @@
 
 import { becomeLeader } from './leader.ts';
 import type { Position } from './log.ts';
+import { isMajority, votersOf } from './members.ts';
 import type { Packet, VoteReply, VoteRequest } from './messages.ts';
 import { minElectionTicks, type RaftNode } from './node.ts';
 
@@ -17,12 +18,13 @@ export function campaign(node: RaftNode, role: 'pre-candidate' | 'candidate'): v
   node.votes = new Set([node.name]);
   node.resetElectionTimer();
   requestVotes(node);
+  countVotes(node);
 }
 
 export function requestVotes(node: RaftNode): void {
   const isPreVote = node.role === 'pre-candidate';
   const term = isPreVote && !node.has('pre-votes-in-current-term') ? node.term + 1 : node.term;
-  for (const voter of node.world.voters)
+  for (const voter of votersOf(node.members))
     if (!node.votes.has(voter)) node.send(voter, { type: 'vote', term, last: node.log.last, isPreVote });
 }
 
@@ -75,7 +77,14 @@ export function handleVoteReply(node: RaftNode, voter: string, reply: VoteReply)
   if (reply.term > node.term && !mayBeEcho) node.enterTerm(reply.term);
   if (node.votes.has(voter) || !countsAsVote(node, reply)) return;
   node.votes.add(voter);
-  if (node.votes.size * 2 <= node.world.voters.length) return;
+  countVotes(node);
+}
+
+function countVotes(node: RaftNode): void {
+  const { members, votes, role, world } = node;
+  const hasMajority = isMajority(members, (voter) => votes.has(voter));
+  if (!hasMajority && !(role === 'candidate' && votes.size === 2 && world.triggers('two-votes-elect')))
+    return;
   if (node.role === 'pre-candidate') campaign(node, 'candidate');
   else becomeLeader(node);
 }

@@ -4,6 +4,7 @@ import { campaign, handleVoteReply, handleVoteRequest, requestVotes } from './el
 import { handleLeaderRequest } from './follower.ts';
 import { usesPreVotes } from './habits.ts';
 import { advanceCommit, becomeLeader, handleFollowerReply, sendHeartbeats, sendSnapshot } from './leader.ts';
+import { votersOf } from './members.ts';
 import type { Packet } from './messages.ts';
 import { type Disk, RaftNode, type World } from './node.ts';
 
@@ -28,12 +29,12 @@ function applyStorageBugs(world: World, disk: Disk): void {
 }
 
 export function tick(node: RaftNode): void {
-  const { now, random, voters, habits } = node.world;
+  const { now, random, habits } = node.world;
   if (random.next() < 0.3) syncInBackground(node);
   if (node.role === 'leader') {
     node.resetElectionTimer();
     if (now % heartbeatTicks === 0) sendHeartbeats(node);
-  } else if (now >= node.electionAt && voters.includes(node.name))
+  } else if (now >= node.electionAt && votersOf(node.members).includes(node.name))
     campaign(node, usesPreVotes(habits) ? 'pre-candidate' : 'candidate');
   else if (node.role !== 'follower' && node.sometimes('retransmits-vote-requests', 0.25)) requestVotes(node);
 }

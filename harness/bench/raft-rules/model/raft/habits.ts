@@ -1,6 +1,7 @@
 // Ways in which correct implementations depart from the paper. A habit changes the execution, whereas a spelling does not.
 
 import type { Random } from '../../../../core/random.ts';
+import type { MemberHabit } from './members.ts';
 
 export const habitNames = [
   // etcd, hashicorp, MicroRaft, canonical: a pre-vote asks for the next term. As in etcd, only a grant echoes that term.
@@ -65,7 +66,7 @@ export const habitNames = [
   'vote-replies-with-old-term',
 ] as const;
 
-export type Habit = (typeof habitNames)[number];
+export type Habit = (typeof habitNames)[number] | MemberHabit;
 
 export function drawHabits(random: Random): Habit[] {
   const share = random.pick([0.05, 0.15, 0.3, 0.5]);

@@ -1,6 +1,7 @@
 // The leader's side of replication (§5.3, §5.4.2, §7).
 
 import { logStart } from './log.ts';
+import { isMajority, isMember, type Members, votersOf } from './members.ts';
 import type { FollowerReply } from './messages.ts';
 import type { Progress, RaftNode } from './node.ts';
 
@@ -14,16 +15,23 @@ export function becomeLeader(node: RaftNode): void {
   world.oracle.checkElection(node);
   const peers = world.names.filter((name) => name !== node.name);
   node.followers = peers.map((peer) => ({ peer, next: node.log.length + 1, match: 0 }));
-  if (node.has('no-initial-entry')) sendHeartbeats(node);
+  const logged = node.log.entries.findLast(({ members }) => members !== undefined)?.members;
+  // A store that applies its changes may have only one in progress.
+  const restates = node.has('restates-members') && !node.has('changes-when-applied');
+  if (restates || (node.has('founding-entry') && node.log.length === 0))
+    propose(node, 'members', logged ?? world.firstMembers);
+  else if (node.has('no-initial-entry')) sendHeartbeats(node);
   else propose(node, 'no-op');
 }
 
-export function propose(node: RaftNode, command: string): void {
+export function propose(node: RaftNode, command: string, members?: Members): void {
   const hasOpenEntry = node.log.length > node.commit && node.log.last.term === node.term;
   if (hasOpenEntry && node.world.triggers('reuses-index'))
     node.log = node.log.truncatedTo(node.log.length - 1);
   const index = node.log.length + 1;
-  node.log = node.log.mergedWith([{ index, term: node.term, command, previous: node.log.entries.at(-1) }]);
+  node.log = node.log.mergedWith([
+    { index, term: node.term, command, members, previous: node.log.entries.at(-1) },
+  ]);
   // A leader that continued its term without an entry that it had sent would use the index again.
   if (!node.has('sends-before-sync') || node.has('leads-after-restart')) node.sync();
   for (const follower of node.followers) if (follower.next >= index) replicate(node, follower);
@@ -34,6 +42,7 @@ export function sendHeartbeats(node: RaftNode): void {
   const isSeparate = node.has('bare-heartbeats') || node.has('zero-heartbeats');
   for (const follower of node.followers) {
     const { peer, match } = follower;
+    if (!isMember(node.members, peer)) continue;
     if (node.has('bare-heartbeats'))
       node.send(peer, { type: 'heartbeat', term, commit: Math.min(commit, match) });
     else if (isSeparate) node.send(peer, { type: 'append', term, prev: logStart, entries: [], commit: 0 });
@@ -42,6 +51,7 @@ export function sendHeartbeats(node: RaftNode): void {
 }
 
 function replicate(node: RaftNode, follower: Progress): void {
+  if (node.role !== 'leader' || !isMember(node.members, follower.peer)) return;
   const { log, term, commit } = node;
   const prev = log.positionAt(Math.min(follower.next - 1, log.length));
   if (prev.index < log.snapshotIndex) {
@@ -81,12 +91,34 @@ export function handleFollowerReply(node: RaftNode, from: string, reply: Followe
 }
 
 export function advanceCommit(node: RaftNode): void {
-  const { world, log } = node;
-  const matches = node.followers.filter(({ peer }) => world.voters.includes(peer)).map(({ match }) => match);
-  const descending = [node.syncedIndex, ...matches].sort((a, b) => b - a);
-  const index = descending[Math.floor(descending.length / 2)] ?? 0;
+  const { world, log, members } = node;
+  const matches = new Map(node.followers.map(({ peer, match }) => [peer, match])).set(
+    node.name,
+    node.syncedIndex,
+  );
+  const descending = [...matches.values()].sort((a, b) => b - a);
+  const index =
+    descending.find((each) => isMajority(members, (voter) => (matches.get(voter) ?? 0) >= each)) ?? 0;
   if (index > node.commit && (log.termAt(index) === node.term || world.triggers('commits-old-term')))
     node.commitTo(index);
   if (log.length > node.commit && log.last.term === node.term && world.triggers('commits-alone'))
     node.commitTo(log.length);
+  const [, onTwo = 0] = descending;
+  if (onTwo > node.commit && log.termAt(onTwo) === node.term && world.triggers('two-copies-commit'))
+    node.commitTo(onTwo);
+  finishChange(node);
+}
+
+function finishChange(node: RaftNode): void {
+  const { log, commit, members } = node;
+  if (log.entries.slice(commit).some((entry) => entry.members !== undefined)) return;
+  if (!votersOf(members).includes(node.name)) {
+    sendHeartbeats(node);
+    node.role = 'follower';
+  } else if (members.oldVoters !== undefined && !node.has('leaves-joint-later')) leaveJointConsensus(node);
+}
+
+export function leaveJointConsensus(node: RaftNode): void {
+  const { voters, learners } = node.members;
+  propose(node, 'leave', { voters, learners });
 }

@@ -1,5 +1,7 @@
 // An immutable Raft log. It keeps compacted entries, which stand for the snapshot's contents.
 
+import type { Members } from './members.ts';
+
 export interface Position {
   readonly index: number;
   readonly term: number;
@@ -8,6 +10,7 @@ export interface Position {
 /** Nodes share entries, so the oracle compares them by identity. */
 export interface Entry extends Position {
   readonly command: string;
+  readonly members?: Members | undefined;
   /** The entry before it in the log of the leader that created it. */
   readonly previous: Entry | undefined;
 }

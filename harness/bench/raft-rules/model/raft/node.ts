@@ -4,6 +4,7 @@ import type { Random } from '../../../../core/random.ts';
 import type { Bug } from './bugs.ts';
 import type { Habit } from './habits.ts';
 import { Log } from './log.ts';
+import type { Members } from './members.ts';
 import type { FollowerReply, Message, Packet } from './messages.ts';
 import type { Oracle } from './oracle.ts';
 
@@ -13,11 +14,13 @@ export interface Disk {
   log: Log;
   /** The last term in which the node was elected. */
   ledTerm?: number;
+  /** Stored only if the members depend on it. */
+  commit?: number;
 }
 
 export interface World {
   readonly names: readonly string[];
-  readonly voters: readonly string[];
+  readonly firstMembers: Members;
   readonly habits: readonly Habit[];
   readonly random: Random;
   readonly oracle: Oracle;
@@ -63,12 +66,20 @@ export class RaftNode {
     this.term = disk.term;
     this.vote = disk.vote;
     this.log = disk.log;
-    this.commit = disk.log.snapshotIndex;
+    this.commit = Math.min(disk.commit ?? disk.log.snapshotIndex, disk.log.length);
     this.resetElectionTimer();
   }
 
   get syncedIndex(): number {
     return this.log.commonLength(this.disk.log);
+  }
+
+  get members(): Members {
+    const maxIndex = this.has('changes-when-applied') ? this.commit : Infinity;
+    const entry = this.log.entries.findLast(
+      ({ index, members }) => members !== undefined && index <= maxIndex,
+    );
+    return entry?.members ?? this.world.firstMembers;
   }
 
   has(habit: Habit): boolean {
@@ -99,10 +110,13 @@ export class RaftNode {
   sync(): void {
     this.syncTerm();
     this.disk.log = this.log;
+    if (this.has('changes-when-applied')) this.disk.commit = this.commit;
   }
 
   commitTo(index: number): void {
-    while (this.commit < Math.min(index, this.log.length)) this.world.oracle.checkCommit(this, ++this.commit);
+    const { members } = this;
+    while (this.commit < Math.min(index, this.log.length))
+      this.world.oracle.checkCommit(this, ++this.commit, members);
     const compactable = Math.min(this.commit, this.log.length) - 2;
     if (compactable - this.log.snapshotIndex < this.world.snapshotInterval) return;
     this.log = new Log(this.log.entries, compactable);

@@ -1,6 +1,7 @@
 // Checks Raft's invariants (figure 3) on the model's real state, which the checker never sees.
 
 import type { Entry } from './log.ts';
+import { isMajority, type Members } from './members.ts';
 import type { Message } from './messages.ts';
 import type { Disk, RaftNode } from './node.ts';
 
@@ -10,16 +11,16 @@ export class Oracle {
   readonly leaders = new Map<number, string>();
   readonly committed: { readonly entry: Entry | undefined; readonly inTerm: number }[] = [];
   readonly #votes = new Map<string, string>();
-  readonly #voterDisks: readonly Disk[];
+  readonly #disks: ReadonlyMap<string, Disk>;
 
-  constructor(voterDisks: readonly Disk[]) {
-    this.#voterDisks = voterDisks;
+  constructor(disks: ReadonlyMap<string, Disk>) {
+    this.#disks = disks;
   }
 
-  checkElection({ name, term, log, world }: RaftNode): void {
+  checkElection({ name, term, log, members }: RaftNode): void {
     this.#checkVote(name, term, name);
-    const supporters = world.voters.filter((voter) => this.#votes.get(`${voter} ${term}`) === name);
-    this.#require(this.#isMajority(supporters.length), 'a leader has a majority');
+    const hasMajority = isMajority(members, (voter) => this.#votes.get(`${voter} ${term}`) === name);
+    this.#require(hasMajority || this.leaders.get(term) === name, 'a leader has a majority');
     this.#require((this.leaders.get(term) ?? name) === name, 'election safety');
     this.leaders.set(term, name);
     const isComplete = this.committed.every(
@@ -28,13 +29,13 @@ export class Oracle {
     this.#require(isComplete, 'leader completeness');
   }
 
-  checkCommit({ log, term }: RaftNode, index: number): void {
+  checkCommit({ log, term }: RaftNode, index: number, members: Members): void {
     const entry = log.entries[index - 1];
+    const isStored = isMajority(members, (voter) => this.#disks.get(voter)?.log.entries[index - 1] === entry);
+    this.#require(isStored || index <= this.committed.length, 'a majority stores each committed entry');
     this.committed[index - 1] ??= { entry, inTerm: term };
     this.#require(this.committed[index - 1]?.entry === entry, 'state machine safety');
     this.#require(entry?.previous === log.entries[index - 2], 'log matching');
-    const replicas = this.#voterDisks.filter((disk) => disk.log.entries[index - 1] === entry);
-    this.#require(this.#isMajority(replicas.length), 'a majority stores each committed entry');
   }
 
   checkMessage(sender: RaftNode, to: string, message: Message): void {
@@ -56,10 +57,6 @@ export class Oracle {
     const key = `${voter} ${term}`;
     this.#require((this.#votes.get(key) ?? candidate) === candidate, 'one vote in a term');
     this.#votes.set(key, candidate);
-  }
-
-  #isMajority(count: number): boolean {
-    return count * 2 > this.#voterDisks.length;
   }
 
   #require(holds: boolean, invariant: string): void {

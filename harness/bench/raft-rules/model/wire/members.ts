@@ -58,7 +58,7 @@ function entryMembers(entry: Entry): Json {
   return {
     term: entry.term,
     command: entry.command,
-    ...(entry === bootstrapEntry && { type: 'configuration' }),
+    ...((entry === bootstrapEntry || entry.members) && { type: 'configuration' }),
   };
 }
 

@@ -1,0 +1,77 @@
+// Finds the entries of a whole run that may have changed the members. A leader may act on such an entry before it sends it, so the
+// rules must know them in advance.
+
+import { DefaultMap, IndexSet } from '../collections.ts';
+import { type Append, isUnread, type Position, type Transfer } from '../events.ts';
+
+export interface LoggedChange extends Position {
+  /** When the entry was first seen. Absent if it stands for entries that were not read. */
+  readonly time?: number;
+}
+
+/** The entries that were made in one term. */
+class TermEntries {
+  readonly read = new IndexSet();
+  readonly configurations: LoggedChange[] = [];
+  /** Undefined until an append shows the entry before it. */
+  firstIndex: number | undefined;
+  /** The highest index that any message has named. */
+  lastIndex = 0;
+
+  get areAllRead(): boolean {
+    return this.lastIndex === 0 || this.read.size > this.lastIndex - (this.firstIndex ?? -Infinity);
+  }
+}
+
+export class ChangeSurvey {
+  readonly #terms = new DefaultMap<number, TermEntries>(() => new TermEntries());
+  /** The cluster was created with the entries of earlier terms. */
+  #firstTerm = Infinity;
+  #hasUnreadEntries = false;
+
+  add({ message, time, sentAs }: Transfer): void {
+    if (sentAs !== undefined) return;
+    if (message.type === 'append' || (message.type === 'vote' && !message.isPreVote))
+      this.#firstTerm = Math.min(this.#firstTerm, message.term);
+    if (message.type === 'append') this.#addAppend(message, time);
+    else if (message.type === 'snapshot') this.#name(message.last);
+    else if (isUnread(message) && message.mayHoldEntries) this.#hasUnreadEntries = true;
+  }
+
+  #addAppend({ term: leaderTerm, prev = { index: 0, term: 0 }, entries }: Append, time: number): void {
+    this.#name(prev);
+    for (const [i, { term, isConfiguration }] of entries.entries()) {
+      const index = prev.index + 1 + i;
+      const ofTerm = this.#name({ index, term: term || leaderTerm });
+      if (term === 0) this.#hasUnreadEntries = true;
+      if (term === 0 || !ofTerm.read.add(index)) continue;
+      if ((entries[i - 1] ?? prev).term < term) ofTerm.firstIndex ??= index;
+      if (isConfiguration) ofTerm.configurations.push({ index, term, time });
+    }
+  }
+
+  #name({ index, term }: Position): TermEntries {
+    const ofTerm = this.#terms.of(term);
+    ofTerm.lastIndex = Math.max(ofTerm.lastIndex, index);
+    return ofTerm;
+  }
+
+  /** In order of term and index. */
+  result(): readonly LoggedChange[] {
+    const terms = [...this.#terms].filter(([term]) => term > 0 && term >= this.#firstTerm);
+    const changes: LoggedChange[] = [];
+    // A leader may change the members only after it has committed an entry of its own term. Some stores write the members as that
+    // entry, in their first term or in all.
+    let restatesMembers = true;
+    for (const [term, entries] of terms.sort(([a], [b]) => a - b)) {
+      const configurations = entries.configurations.toSorted((a, b) => a.index - b.index);
+      const beginsWithMembers = configurations.some(({ index }) => index === entries.firstIndex);
+      if (changes.length > 0 || (entries.firstIndex !== undefined && !beginsWithMembers))
+        restatesMembers = false;
+      for (const entry of configurations)
+        if (!restatesMembers || entry.index !== entries.firstIndex) changes.push(entry);
+      if (this.#hasUnreadEntries && !entries.areAllRead) changes.push({ index: entries.lastIndex, term });
+    }
+    return changes;
+  }
+}

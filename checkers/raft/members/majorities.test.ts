@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest';
+import { network } from '../cluster.fixture.ts';
+import type { RequestedChange } from './requested-change.ts';
+
+const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const configuration = { type: 'configuration' };
+
+/** Five nodes with one log, of which n1 leads term 1. */
+function fiveNodes() {
+  const nodes = network();
+  const log: { term: number }[] = [];
+  const requestedChanges: RequestedChange[] = [];
+  let [leader, term, leaderCommit] = ['n1', 0, 0];
+  const append = (to: string) => {
+    nodes.send(leader, to, { term, prevLogIndex: 0, prevLogTerm: 0, entries: [...log], leaderCommit });
+    nodes.send(to, leader, { term, success: true });
+  };
+  const cluster = {
+    /** The first of `asked` wins with the first `votes` of them. */
+    elect(asked: string[], votes = asked.length) {
+      [leader, term] = [asked[0] as string, term + 1];
+      for (const [i, voter] of asked.entries())
+        if (i > 0) nodes.ask(leader, voter, term, [log.length, log.at(-1)?.term ?? 0], i < votes);
+    },
+    commit(holders: string[], entry = {}) {
+      const followers = holders.filter((node) => node !== leader);
+      log.push({ term, ...entry });
+      followers.forEach(append);
+      leaderCommit = log.length;
+      append(followers[0] ?? 'n5');
+    },
+    request(target: string, members: string[], meanwhile = () => {}) {
+      const from = nodes.events.length;
+      cluster.commit(members, configuration);
+      meanwhile();
+      const rejoined = members.filter((node) => node === target);
+      requestedChanges.push({
+        from,
+        targets: [target],
+        end: { time: nodes.events.length - 1, members, rejoined },
+      });
+      for (let i = 0; i < 2; i++) cluster.commit(members);
+    },
+    findings: () => nodes.findings({ requestedChanges }),
+    rules: () => nodes.rules({ requestedChanges }),
+  };
+  cluster.elect(all);
+  return cluster;
+}
+
+const first = (count: number) => all.slice(0, count);
+
+describe('entries that only state the members', () => {
+  it.each([1, 3])('leave the majority alone, at the start of %i terms', (terms) => {
+    const c = fiveNodes();
+    for (let term = 1; term <= terms; term++) {
+      if (term > 1) c.elect(all);
+      c.commit(all, configuration);
+    }
+    expect(c.findings().doubts).toEqual([]);
+    c.commit(first(2));
+    expect(c.rules()).toEqual(['commit-without-majority']);
+  });
+});
+
+describe('a requested change', () => {
+  it('does not excuse an earlier commit', () => {
+    const c = fiveNodes();
+    c.commit(first(2));
+    c.request('n5', first(4));
+    c.request('n4', first(3));
+    expect(c.rules()).toEqual(['commit-without-majority']);
+  });
+
+  it.each([
+    [4, 3, []],
+    [4, 2, ['commit-without-majority']],
+    [3, 2, []],
+    [3, 1, ['commit-without-majority']],
+    [2, 1, ['commit-without-majority']],
+  ])('to %i members, and then a commit on %i, breaks %j', (size, copies, rules) => {
+    const c = fiveNodes();
+    c.commit(all);
+    for (let left = 4; left >= size; left--) c.request(`n${left + 1}`, first(left));
+    c.commit(first(copies));
+    expect(c.rules()).toEqual(rules);
+  });
+
+  it.each([
+    [3, []],
+    [2, ['leader-without-majority']],
+  ])('with an election by %i of four nodes during it, breaks %j', (votes, rules) => {
+    const c = fiveNodes();
+    c.commit(all);
+    c.request('n5', first(4), () => {
+      c.elect(first(4), votes);
+      c.commit(first(4));
+    });
+    expect(c.rules()).toEqual(rules);
+    expect(c.findings().cases['leader-without-majority']).toBe(2);
+  });
+
+  it('may bring nodes back as learners, until a candidate asks them', () => {
+    const c = fiveNodes();
+    c.commit(all);
+    c.request('n5', first(4));
+    c.request('n4', first(3));
+    c.request('n4', first(4));
+    c.request('n5', all);
+    c.commit(first(2));
+    expect(c.rules()).toEqual([]);
+    expect(c.findings().doubts).toMatchObject([{ what: 'the exact size of a majority' }]);
+    c.elect(all);
+    c.commit(first(2));
+    expect(c.rules()).toEqual(['commit-without-majority']);
+  });
+
+  it('is not undone by a candidate that asks the nodes that have left', () => {
+    const c = fiveNodes();
+    c.commit(all);
+    c.request('n5', first(4));
+    c.request('n4', first(3));
+    c.elect(all, 2);
+    c.commit(first(2));
+    expect(c.rules()).toEqual([]);
+  });
+});
+
+describe("a store's own change", () => {
+  function changed() {
+    const c = fiveNodes();
+    for (const entry of [{}, configuration, configuration, {}]) c.commit(all, entry);
+    return c;
+  }
+
+  it('may demote nodes that still get every entry', () => {
+    const c = changed();
+    c.commit(first(2));
+    c.elect(first(3), 2);
+    c.commit(first(2));
+    expect(c.rules()).toEqual([]);
+  });
+
+  it('is in doubt only until the next election', () => {
+    const c = changed();
+    c.elect(all, 2);
+    c.commit(first(2));
+    expect(c.rules()).toEqual(['leader-without-majority', 'commit-without-majority']);
+  });
+
+  it('does not let a leader commit alone', () => {
+    const c = changed();
+    c.commit(first(1));
+    expect(c.rules()).toEqual(['commit-without-majority']);
+  });
+});

@@ -1,0 +1,106 @@
+// Which nodes vote. Configuration entries are not decoded, and a list of members may include learners, so only elections show that.
+//
+// A change puts every voter in doubt. The doubt about a node ends when a candidate that has applied the change asks for its vote.
+// After a change that the test requested, it is enough that the node was left alone, and that the leader still replicates to it.
+
+import { isOlder, type Position } from '../events.ts';
+import type { ChangeEnd } from './requested-change.ts';
+
+/** By node, the first term for which it holds. */
+type Since = Map<string, number>;
+
+export class Voters {
+  /** They have taken part in an election, and the test has not removed them since. */
+  readonly #presumed: Since = new Map();
+  /** They are known to vote since the last change. */
+  readonly #confirmed: Since = new Map();
+  /** They were confirmed before a requested change. */
+  readonly #undisturbed: Since = new Map();
+  /** The nodes that the test has removed. Those that it has added again may be learners, and have the end of the log at that time. */
+  readonly #removed = new Map<string, 'outside' | 'rejoined' | Position>();
+  /** Those of the requested change that is in progress. */
+  #targets: readonly string[] | undefined;
+  /** Once a change is committed, the end of the leader's log. Whoever has a later entry has been told of that commit. */
+  #settledAt: 'unchanged' | 'changing' | Position = 'unchanged';
+
+  get haveChanged(): boolean {
+    return this.#settledAt !== 'unchanged';
+  }
+
+  presumedIn(term: number): readonly string[] {
+    return nodesIn(this.#presumed, term).filter((node) => !this.#targets?.includes(node));
+  }
+
+  confirmedIn(term: number): readonly string[] {
+    return nodesIn(this.#confirmed, term);
+  }
+
+  isOutside(node: string): boolean {
+    return this.#removed.get(node) === 'outside' && !this.#targets?.includes(node);
+  }
+
+  /** Whether a node whose log ends with `last` has certainly applied every change. */
+  isCurrent(last: Position | undefined): boolean {
+    return this.#settledAt === 'unchanged' || isAfter(last, this.#settledAt);
+  }
+
+  /** `last` is the end of the candidate's log, if the message gives it. */
+  addElector(node: string, term: number, last: Position | undefined): void {
+    const removal = this.#removed.get(node);
+    if (removal !== undefined && !isAfter(last, removal)) return;
+    include(this.#presumed, node, term);
+    if (this.isCurrent(last)) include(this.#confirmed, node, term);
+  }
+
+  /** The node has sent or was sent an append that ends with `end`. Returns whether that confirms it. */
+  addReplica(node: string, end: Position | undefined): boolean {
+    const since = this.#undisturbed.get(node);
+    if (since === undefined || !this.isCurrent(end)) return false;
+    this.#undisturbed.delete(node);
+    include(this.#confirmed, node, since);
+    return true;
+  }
+
+  beginOwnChange(): void {
+    this.#undisturbed.clear();
+    this.#confirmed.clear();
+    this.#settledAt = 'changing';
+  }
+
+  beginRequestedChange(targets: readonly string[]): void {
+    for (const [node, term] of this.#confirmed) include(this.#undisturbed, node, term);
+    this.#confirmed.clear();
+    this.#settledAt = 'changing';
+    this.#targets = targets;
+  }
+
+  endRequestedChange({ members, rejoined }: ChangeEnd): void {
+    const known = [...this.#presumed.keys(), ...(this.#targets ?? [])];
+    const outside = known.filter((node) => members?.includes(node) === false);
+    for (const node of [...outside, ...rejoined]) {
+      this.#presumed.delete(node);
+      this.#undisturbed.delete(node);
+      this.#removed.set(node, outside.includes(node) ? 'outside' : 'rejoined');
+    }
+    this.#targets = undefined;
+  }
+
+  /** The latest leader, whose log ends with `last`, has committed every change that the store made by itself. */
+  settle(last: Position): void {
+    if (this.#settledAt !== 'changing') return;
+    for (const [node, removal] of this.#removed) if (removal === 'rejoined') this.#removed.set(node, last);
+    if (this.#targets === undefined) this.#settledAt = last;
+  }
+}
+
+function isAfter(last: Position | undefined, point: Position | string): boolean {
+  return last !== undefined && typeof point !== 'string' && isOlder(point, last);
+}
+
+function include(nodes: Since, node: string, term: number): void {
+  nodes.set(node, Math.min(term, nodes.get(node) ?? Infinity));
+}
+
+function nodesIn(nodes: Since, term: number): readonly string[] {
+  return [...nodes].flatMap(([node, since]) => (since <= term ? node : []));
+}

@@ -1,0 +1,36 @@
+import { describe, expect, it } from 'vitest';
+import { checkExecution } from './check-execution.ts';
+import { type Bug, bugs } from './raft/bugs.ts';
+import { type Execution, execute } from './raft/cluster.ts';
+import type { Habit } from './raft/habits.ts';
+import { fullSpelling } from './wire/spellings.ts';
+
+const seeds = Array.from({ length: 400 }, (_, index) => index + 1);
+
+/** In a cluster of five, after a configuration entry was sent, and while no request is open. */
+function strikesBetweenChanges({ trace, requestedChanges, firstEffectAt = 0 }: Execution): boolean {
+  const before = trace.slice(0, firstEffectAt);
+  const now = before.at(-1)?.tick ?? 0;
+  const messages = before.flatMap((event) => (event.kind === 'send' ? event.packet.message : []));
+  return (
+    before.some(({ node }) => node === 'n5') &&
+    messages.some((message) => message.type === 'append' && message.entries.some(({ members }) => members)) &&
+    !requestedChanges.some(({ from, end }) => from <= now && now <= (end?.time ?? Infinity))
+  );
+}
+
+describe.each<Bug>(['two-votes-elect', 'two-copies-commit'])('%s, after a configuration entry', (bug) => {
+  it.each<[Habit[], number]>([
+    [['founding-entry'], 0.9],
+    [['restates-members'], 0.9],
+    [['changes-on-request'], 0.3],
+    [['changes-on-request', 'joint-consensus', 'changes-when-applied'], 0.3],
+    [['changes-itself'], 0.05],
+  ])('is found with %j in more than %d of the runs', { timeout: 120_000 }, (habits, share) => {
+    const affected = seeds.map((seed) => execute({ seed, habits, bug })).filter(strikesBetweenChanges);
+    const found = affected.filter((execution) =>
+      checkExecution(execution, fullSpelling).breaches.some(({ rule }) => bugs[bug].rules.includes(rule)),
+    );
+    expect(found.length).toBeGreaterThan(share * affected.length);
+  });
+});
