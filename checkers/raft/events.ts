@@ -188,7 +188,7 @@ export function entryText({ index, term }: Position): string {
   return term === 0 ? `entry ${index}` : `entry ${index} of term ${term}`;
 }
 
-/** Such as `ends with entry 7 of term 2`. */
-export function logEndText(last: Position): string {
-  return last.term === 0 && last.index <= 0 ? 'is empty' : `ends with ${entryText(last)}`;
+/** Such as `ends with entry 7 of term 2`. A candidate has stated both numbers, so a term of 0 is not a missing one. */
+export function logEndText({ index, term }: Position): string {
+  return term === 0 && index <= 0 ? 'is empty' : `ends with entry ${index} of term ${term}`;
 }

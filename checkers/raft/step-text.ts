@@ -63,6 +63,7 @@ function replyText(
   }
   if (success === undefined) return `a reply in term ${term}`;
   const refusal = `the refusal of an append in term ${term}`;
-  if (lastIndex) return `${refusal}, with last index ${lastIndex}`;
-  return missingIndex === undefined ? refusal : `${refusal}, asking for entries from index ${missingIndex}`;
+  if (!lastIndex && missingIndex !== undefined)
+    return `${refusal}, asking for entries from index ${missingIndex}`;
+  return lastIndex === undefined ? refusal : `${refusal}, with last index ${lastIndex}`;
 }

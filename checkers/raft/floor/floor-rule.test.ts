@@ -104,3 +104,24 @@ it('draws the log as the refusal describes it', () => {
   expect(scenes.slice(-2).map(({ nodes }) => nodes[2]?.log[0]?.to)).toEqual([9, 3]);
   expect(scenes.at(-1)?.text).toContain('from index 4');
 });
+
+it('names a last term of 0, for the candidate and for its voter', () => {
+  const c = withLog();
+  c.ask('n3', 'n2', 2, [9, 0]);
+  expect(c.findings().breaches).toMatchObject([
+    { rule: 'entries-forgotten', fact: expect.stringMatching(/ends with entry 9 of term 0$/) },
+    { rule: 'vote-for-older-log', fact: expect.stringMatching(/ends with entry 9 of term 0$/) },
+  ]);
+});
+
+it('names a last index of 0 in the refusal that shows a loss', () => {
+  const c = withLog();
+  refuse(c, 'n1', 1, 9, { success: true, lastLogIndex: 9 });
+  refuse(c, 'n1', 1, 12, { lastLogIndex: 9 });
+  c.restart('n3');
+  refuse(c, 'n1', 1, 9, { lastLogIndex: 0 });
+  const scenes = c
+    .findings()
+    .breaches.flatMap((breach) => scenesOf({ source: 'network', events: c.events }, breach));
+  expect(scenes.at(-1)?.text).toContain('with last index 0');
+});
