@@ -125,3 +125,28 @@ it('names a last index of 0 in the refusal that shows a loss', () => {
     .breaches.flatMap((breach) => scenesOf({ source: 'network', events: c.events }, breach));
   expect(scenes.at(-1)?.text).toContain('with last index 0');
 });
+
+it.each([
+  [11, 6],
+  [12, 4],
+  [16, 6],
+  [14, 7],
+])('states a doubt if a restarted node goes back from entry %i to %i', (prev, conflictIndex) => {
+  const findingsAfter = (before: (c: Cluster) => void) => {
+    const c = withLog();
+    before(c);
+    c.restart('n3');
+    refuse(c, 'n1', 1, prev, { conflictIndex });
+    return c.findings();
+  };
+  expect(findingsAfter(() => {})).toMatchObject({
+    breaches: [],
+    doubts: [
+      { what: 'a possible loss of entries', why: expect.stringContaining(`no entry ${conflictIndex}`) },
+    ],
+  });
+  expect(findingsAfter((c) => refuse(c, 'n1', 1, prev, { conflictIndex }))).toMatchObject({
+    breaches: [],
+    doubts: [{ what: 'some refused appends' }],
+  });
+});

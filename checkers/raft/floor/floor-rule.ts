@@ -50,13 +50,18 @@ export class FloorRule {
 
   /** The breaches that rest on a refusal. Only the whole run shows whether the store refuses in that way without a loss. */
   finish(): readonly (readonly [Finding, Step])[] {
-    const proven = [...this.#suspects].filter(([form]) => this.#habits.proves(form));
-    if (proven.length < this.#suspects.size)
-      this.#knowledge.doubts.set(
-        'some refused appends',
-        'a follower that has lost nothing may refuse in that way too',
-      );
-    return proven.map(([, suspect]) => suspect);
+    const { doubts } = this.#knowledge;
+    const proven: (readonly [Finding, Step])[] = [];
+    for (const [form, suspect] of this.#suspects) {
+      if (this.#habits.proves(form)) proven.push(suspect);
+      else if (form === 'back-off' && !this.#habits.backsOff)
+        doubts.set(
+          'a possible loss of entries',
+          `${suspect[0].fact}, but it may only have gone back by a round number of entries, or by half`,
+        );
+      else doubts.set('some refused appends', 'a follower that has lost nothing may refuse in that way too');
+    }
+    return proven;
   }
 
   #checkTerm(step: MessageStep): Finding | undefined {

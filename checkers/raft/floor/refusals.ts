@@ -12,10 +12,11 @@ import type { LogFloor } from './floors.ts';
  * - `denial`: it refuses a promised entry, and says that it lacks it.
  * - `hint`: it refuses a later entry, and asks for a promised one.
  * - `ambiguous`: the same, with an index that some stores give whatever their log holds.
+ * - `back-off`: the same, with an index that a follower reaches by going back a fixed distance.
  * - `exact`: it asks for the entry after its promised ones, which can only mean the end of its log.
  * - `harmless`: it asks for no promised entry.
  */
-export type RefusalForm = 'denial' | 'hint' | 'ambiguous' | 'exact' | 'harmless';
+export type RefusalForm = 'denial' | 'hint' | 'ambiguous' | 'back-off' | 'exact' | 'harmless';
 
 export interface Refusal {
   readonly form: RefusalForm;
@@ -86,7 +87,7 @@ export class Refusals {
     if (later.length === 0) return { form: 'denial', missingIndex };
     if (later.some((prev) => this.#mayConflict(node, prev, floor, message.term))) return undefined;
     if (lastIndex !== undefined) return { form: 'hint', missingIndex };
-    if (later.some((prev) => isBackOff(prev.index, missingIndex))) return undefined;
+    if (later.some((prev) => isBackOff(prev.index, missingIndex))) return { form: 'back-off', missingIndex };
     return {
       form: this.#hasOtherMeaning(missingIndex, floor, compacted) ? 'ambiguous' : 'hint',
       missingIndex,

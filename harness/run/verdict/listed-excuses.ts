@@ -215,8 +215,8 @@ export const idleRaftRules = {
   },
 } as const satisfies Excuse;
 
-/** These cost more than single cases: the check was cut short, messages were not understood, or pre-votes have no mark. */
-const wideRaftDoubts = /for (?:the messages|single votes)/;
+/** These need attention: the check was cut short, messages were not understood, pre-votes have no mark, or entries may be lost. */
+const wideRaftDoubts = /for (?:the messages|single votes|a possible loss)/;
 
 export const raftDoubt = {
   id: 'raft-doubt',
