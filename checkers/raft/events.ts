@@ -8,9 +8,12 @@ export interface Position {
 }
 
 export interface RaftEntry {
+  /** 0 if it was not read. */
   readonly term: number;
-  /** Of its command. Absent if the entry has no member that is known to hold one. */
+  /** Of its command, as far as that was decoded. Absent if the entry has no member that is known to hold one. */
   readonly hash?: string;
+  /** Of the rest of its command. Different bytes may encode the same value. */
+  readonly bytesHash?: string;
   /** It may change the members of the cluster. */
   readonly isConfiguration?: true;
 }
@@ -52,6 +55,12 @@ export interface Append extends Addressed {
   /** It gives no previous index. Either that is zero, or the store has another name for it. */
   readonly omitsIndex?: true;
   readonly entries: readonly RaftEntry[];
+  /** The term of some entry was not found. */
+  readonly hasUnreadEntries?: true;
+  /** It also carries a snapshot up to this index. */
+  readonly snapshotIndex?: number;
+  /** It has an unread part with room for a snapshot. */
+  readonly mayHoldSnapshot?: true;
   readonly commit?: number;
 }
 

@@ -2,6 +2,7 @@
 
 import { DefaultMap } from './collections.ts';
 import { type Append, hasEntries, isUnread } from './events.ts';
+import { isPartlyRead } from './reading/unread.ts';
 import type { Knowledge } from './rules/knowledge.ts';
 import type { MessageStep } from './steps.ts';
 
@@ -42,7 +43,7 @@ export class Legibility {
     if (isUnread(message) && message.outline !== undefined && this.#leader === undefined)
       this.#lastOutlines.of(node)[kind] = message.outline;
     if (kind !== 'send') return;
-    if (isUnread(message)) this.unread++;
+    if (isUnread(message) || isPartlyRead(message)) this.unread++;
     else if (message.type !== 'other') this.understood++;
     if (message.type === 'vote-reply' || message.type === 'append-reply') {
       this.replies++;

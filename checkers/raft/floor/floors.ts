@@ -134,7 +134,8 @@ export class Floors {
     // A node may answer a heartbeat before it has stored the term.
     if (entry.term === term || (requests.length > 0 && requests.every(({ message }) => hasEntries(message))))
       raiseTerm(this.#storedTerms, step, term);
-    if (entry.term > 0) this.#raiseLog(step, entry, term);
+    const promised = entry.term > 0 ? entry : entryBeforeUnread(requests, term);
+    if (promised !== undefined && promised.index <= entry.index) this.#raiseLog(step, promised, term);
   }
 
   /** A leader may send entries before it has synced them, but vouches for those that needed its own copy for their majority. */
@@ -156,6 +157,20 @@ export class Floors {
     const madeAfter = Math.max(answer.madeAfter, this.#knowledge.unread.stillIn(node, term));
     this.#logs.set(node, { entry, term, at: number, madeAfter });
   }
+}
+
+/** A follower that accepts unread entries, in any one of these requests, has at least the entry before them. */
+function entryBeforeUnread(requests: readonly MessageStep[], term: number): Position | undefined {
+  let least: Position | undefined;
+  for (const { message } of requests) {
+    const prev =
+      message.type === 'append' && message.hasUnreadEntries && message.term === term
+        ? message.prev
+        : undefined;
+    if (!prev?.term) return undefined;
+    if (prev.index < (least?.index ?? Infinity)) least = prev;
+  }
+  return least;
 }
 
 function raiseTerm(terms: Map<string, TermFloor>, step: MessageStep, term: number): void {

@@ -1,6 +1,6 @@
 // The members of a JSON object and of the envelopes around it, by names without letter case and separators.
 
-import type { Json } from '../../json.ts';
+import { type Json, maxNesting } from '../../json.ts';
 
 export type JsonObject = { readonly [member: string]: Json };
 
@@ -138,6 +138,16 @@ export class Members {
     return names.some((name) => this.has(name));
   }
 
+  someOwn(test: (name: string, value: Json) => boolean): boolean {
+    for (const [name, value] of this.#own) if (test(name, value)) return true;
+    return false;
+  }
+
+  /** Also tests the members of the envelopes. */
+  some(test: (name: string, value: Json) => boolean): boolean {
+    return this.someOwn(test) || this.#outer?.some(test) === true;
+  }
+
   /** Whether the innermost object has no other members. */
   hasOnly(names: readonly string[]): boolean {
     return [...this.#own.keys()].every((name) => names.includes(name));
@@ -192,6 +202,9 @@ export function integerOf(value: Json | undefined): number | undefined {
 }
 
 /** Whether it has nothing but zero values, as a field does that its sender has not set. */
-export function isBlank(value: Json | undefined): boolean {
-  return !value || (typeof value === 'object' && Object.values(value).every(isBlank));
+export function isBlank(value: Json | undefined, depth = maxNesting): boolean {
+  if (!value) return true;
+  return (
+    typeof value === 'object' && depth > 0 && Object.values(value).every((each) => isBlank(each, depth - 1))
+  );
 }

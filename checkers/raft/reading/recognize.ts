@@ -1,8 +1,10 @@
 // Recognizes the paper's messages in JSON: by its names in any letter case, and inside envelopes. What could be read in two ways is
 // not recognized.
 
-import { isJsonObject, type Json, parseJson } from '../../json.ts';
+import { isJsonObject, type Json } from '../../json.ts';
 import type { RaftMessage, RaftRequest } from '../events.ts';
+import { embeddedJson } from './embedded-json.ts';
+import { inlineSnapshot } from './inline-snapshot.ts';
 import { type Label, readLabel } from './labels.ts';
 import {
   groupNames,
@@ -15,7 +17,7 @@ import {
 } from './members.ts';
 import { progressNames, replyOf } from './replies.ts';
 import { requestOf } from './requests.ts';
-import { outlineOf, unreadMessage } from './unread.ts';
+import { isPartlyRead, outlineOf, unreadMessage } from './unread.ts';
 
 export interface Wrapping {
   /** Text that came with the JSON and may name its type, such as the path of an HTTP request. */
@@ -53,7 +55,9 @@ export function recognize(value: Json, wrapping: Wrapping = {}): readonly RaftMe
 function lacksMember(message: RaftMessage): boolean {
   if (message.type === 'vote-reply') return message.granted === undefined;
   if (message.type === 'append-reply') return message.success === undefined;
-  return 'omitsIndex' in message || (message.type === 'append' && message.prev === undefined);
+  if (message.type === 'vote') return message.omitsIndex ?? message.last === undefined;
+  if (message.type !== 'append') return false;
+  return message.omitsIndex ?? (message.prev === undefined || isPartlyRead(message));
 }
 
 function search(
@@ -112,12 +116,6 @@ function searchBatch(
   );
 }
 
-/** JSON in a string, or in base64, as Go encodes bytes. */
-function embeddedJson(text: string): Json | undefined {
-  if (text.startsWith('{"')) return parseJson(text);
-  return /^eyJ[A-Za-z\d+/]+={0,2}$/.test(text) && text.length % 4 === 0 ? parseJson(atob(text)) : undefined;
-}
-
 function addressOf(members: Members, request: RaftRequest | undefined): Pick<RaftMessage, 'id' | 'group'> {
   const id = members.firstScalar(idNames);
   const group = members.firstScalar(groupNames) ?? request?.group;
@@ -134,7 +132,9 @@ function messageOf(members: Members, wrapping: Wrapping): RaftMessage | undefine
   const term = members.number('term') ?? members.number('currentterm');
   const side = wrapping.request === undefined ? sideOf(members, label) : 'reply';
   if (side === 'reply') return replyOf(members, term, label, wrapping);
-  return side === undefined ? undefined : requestOf(members, term, label);
+  const request = side === undefined ? undefined : requestOf(members, term, label);
+  if (request?.type !== 'append') return request;
+  return Object.assign(request, inlineSnapshot(members, wrapping.original !== undefined));
 }
 
 function sideOf(members: Members, label: Label): 'request' | 'reply' | undefined {

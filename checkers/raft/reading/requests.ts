@@ -66,8 +66,9 @@ function voteOf(members: Members, term: number, label: Label): RaftRequest | und
 }
 
 function appendOf(members: Members, term: number, label: Label): RaftRequest | undefined {
-  const entries = entriesOf(members);
-  if (entries === undefined) return undefined;
+  const content = entriesOf(members);
+  if (content === undefined) return undefined;
+  const { entries } = content;
   const index =
     members.number('leadercommit') ?? members.number('leadercommitindex') ?? members.number('commitindex');
   const commit = index !== undefined && { commit: index };
@@ -78,9 +79,10 @@ function appendOf(members: Members, term: number, label: Label): RaftRequest | u
   }
 
   const prev = positionOf(members, 'prevlogindex', 'prevlogterm');
-  if (members.number('prevlogindex') !== undefined) return { type: 'append', term, prev, entries, ...commit };
-  if (members.hasOwn('prevlogindex')) return { type: 'append', term, entries, ...commit };
-  return { type: 'append', term, prev, omitsIndex: true, entries, ...commit };
+  if (members.number('prevlogindex') !== undefined)
+    return { type: 'append', term, prev, ...content, ...commit };
+  if (members.hasOwn('prevlogindex')) return { type: 'append', term, ...content, ...commit };
+  return { type: 'append', term, prev, omitsIndex: true, ...content, ...commit };
 }
 
 /** A reply may repeat the position of its request, a follower may forward entries, and any node may send a heartbeat. */

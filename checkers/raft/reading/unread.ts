@@ -1,7 +1,7 @@
 // What is kept of JSON that was not understood: enough to say what it may have been, and to show a user how to map it.
 
 import { isJsonObject, type Json } from '../../json.ts';
-import type { OtherMessage } from '../events.ts';
+import type { OtherMessage, RaftMessage } from '../events.ts';
 import { readLabel } from './labels.ts';
 import { idNames, Members, normalizedName, opaqueNames, typeNames } from './members.ts';
 
@@ -18,6 +18,15 @@ export function unreadMessage(value: Json, original = value): OtherMessage {
     ...(id !== undefined && (term !== undefined || /^\d{1,9}$/.test(id)) && { id }),
     outline: outlineOf(original),
   };
+}
+
+const otherNameForLog = /"(?!last_?log_?(?:index|term)")\w*(?:last|log)\w*":/i;
+
+/** The rules use what was read of such a message, but it does not count as understood. */
+export function isPartlyRead(message: RaftMessage): boolean {
+  if (message.type === 'vote')
+    return message.last === undefined && otherNameForLog.test(message.outline ?? '');
+  return message.type === 'append' && (message.hasUnreadEntries ?? message.mayHoldSnapshot ?? false);
 }
 
 /** It has a type that is not Raft's, and only short words, so it has no room for a term or an outcome. */

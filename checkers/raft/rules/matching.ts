@@ -8,6 +8,7 @@ import { type Finding, finding, type Knowledge, type Reign } from './knowledge.t
 interface SeenEntry {
   readonly term: number;
   readonly hash: string | undefined;
+  readonly bytesHash: string | undefined;
   /** The term of the entry before it; 0 if that is not known. */
   readonly before: number;
   readonly node: string;
@@ -49,11 +50,11 @@ export class MatchingRules {
     if (prev === undefined) return undefined;
     let found = this.#inLeadersLog(reign, prev, at);
     let before = prev.term;
-    for (const [i, { term, hash }] of entries.entries()) {
+    for (const [i, { term, hash, bytesHash }] of entries.entries()) {
       const index = prev.index + 1 + i;
       found ??=
         this.#inLeadersLog(reign, { index, term }, at) ??
-        this.#inAllLogs(index, { term, hash, before, node, at });
+        this.#inAllLogs(index, { term, hash, bytesHash, before, node, at });
       before = term;
     }
     return found && { ...found, stated: { lastIndex: prev.index + entries.length } };
@@ -84,8 +85,13 @@ export class MatchingRules {
       this.#byIndex.set(index, earlier.concat(seen));
       return undefined;
     }
-    this.#knowledge.count('diverged');
     const difference = differenceOf(first, seen);
+    if (difference === undefined && first.bytesHash !== seen.bytesHash)
+      this.#knowledge.doubts.set(
+        'the commands of some entries',
+        'their copies differ in bytes that may encode the same command; give each entry a `hash` of its command in `raftMessage`',
+      );
+    else this.#knowledge.count('diverged');
     if (difference === undefined) return undefined;
     const who = first.node === seen.node ? seen.node : `${first.node} and ${seen.node}`;
     return finding('diverged', `${who} sent ${entryText({ index, term })} ${difference}`, [first.at], index);

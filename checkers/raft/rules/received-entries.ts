@@ -38,7 +38,12 @@ export class ReceivedEntries {
       received.unseenIndex = Math.max(received.unseenIndex, maxCommitted);
     else if (is(step, 'receive', 'snapshot'))
       received.snapshotIndex = Math.max(received.snapshotIndex, step.message.last.index);
-    else if (is(step, 'receive', 'append')) addEntries(received, step.message);
+    else if (is(step, 'receive', 'append')) {
+      const { snapshotIndex = -Infinity, mayHoldSnapshot } = step.message;
+      received.snapshotIndex = Math.max(received.snapshotIndex, snapshotIndex);
+      if (mayHoldSnapshot) received.unseenIndex = Math.max(received.unseenIndex, maxCommitted);
+      addEntries(received, step.message);
+    }
   }
 
   /** Whether the entry is known to have reached the node. */

@@ -34,7 +34,7 @@ function inPaperNames(message: Message): Record<string, Json> | undefined {
         prevLogTerm: message.prevTerm,
         entries: message.entries.map((entry) =>
           entry.membership === undefined
-            ? { term: entry.term, data: entry.data }
+            ? { term: entry.term, hash: entry.data }
             : { term: entry.term, type: 'configuration' },
         ),
         leaderCommit: message.commit,

@@ -16,7 +16,7 @@ type Writable<T> = { -readonly [Member in keyof T]: T[Member] };
 
 export class EventLog {
   length = 0;
-  readonly #packer = new Packer(['id', 'hash']);
+  readonly #packer = new Packer(['id', 'hash', 'bytesHash']);
   readonly #blocks: Block[] = [];
   /** The bytes of the block that is not full yet. */
   readonly #open = new Bytes();

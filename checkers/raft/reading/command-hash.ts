@@ -1,0 +1,77 @@
+// Hashes an entry's command. A node may encode an entry anew, so the hash does not depend on the order of members or on whether an
+// empty one is omitted, and bytes that cannot be decoded are hashed separately.
+
+import { type Json, maxNesting } from '../../json.ts';
+import type { RaftEntry } from '../events.ts';
+import { embeddedJson } from './embedded-json.ts';
+import { type JsonObject, normalizedName } from './members.ts';
+
+/** An entry's other members may differ between nodes, as a flag for "committed" does. */
+const commandNames = new Set([
+  'command',
+  'cmd',
+  'data',
+  'op',
+  'operation',
+  'key',
+  'value',
+  'payload',
+  'hash',
+]);
+
+interface Sums {
+  decoded: number;
+  opaque: number;
+}
+
+export function commandHashes(entry: JsonObject): Pick<RaftEntry, 'hash' | 'bytesHash'> {
+  const names = Object.keys(entry).filter((name) => commandNames.has(normalizedName(name)));
+  if (names.length === 0) return {};
+  const hashName = names.find((name) => normalizedName(name) === 'hash' && entry[name]);
+  if (hashName !== undefined) return { hash: hashOfText(JSON.stringify(entry[hashName])).toString(36) };
+  const sums: Sums = { decoded: 0, opaque: 0 };
+  for (const name of names) addMember(sums, normalizedName(name), entry[name], maxNesting);
+  const hash = sums.decoded.toString(36);
+  return sums.opaque === 0 ? { hash } : { hash, bytesHash: sums.opaque.toString(36) };
+}
+
+function addMember(sums: Sums, path: string, member: Json | undefined, depth: number): void {
+  if (!member || depth === 0) return;
+  const value = typeof member === 'string' ? (embeddedJson(member) ?? member) : member;
+  // A store looks a key up by its bytes, so it cannot encode them anew.
+  const part = mayBeEncoded(value) && !/key$/i.test(path) ? 'opaque' : 'decoded';
+  if (typeof value === 'object' && part === 'decoded') {
+    for (const [name, inner] of Object.entries(value)) addMember(sums, `${path}.${name}`, inner, depth - 1);
+    return;
+  }
+  const text = typeof value === 'object' ? JSON.stringify(value) : value;
+  sums[part] = (sums[part] + hashOfText(`${path}=${text}`)) >>> 0;
+}
+
+const base64 = /^[A-Za-z\d+/]+={0,2}$/;
+const hex = /^[\da-f]{8}[\da-f]*$/i;
+/** Such as base64 for URLs, or without padding. */
+const longToken = /^[\w+/-]{12}[\w+/-]*={0,2}$/;
+/** Raw bytes, or text with members of its own, as in EDN, XML or a form. */
+const structure = /[\p{Cc}{<&]/u;
+/** Fewer cannot hold two members. */
+const minBytes = 4;
+
+function mayBeEncoded(value: Json): boolean {
+  if (Array.isArray(value)) return value.length >= minBytes && (value as readonly Json[]).every(isByte);
+  if (typeof value !== 'string') return false;
+  if (value.length % 4 === 0 && base64.test(value)) return true;
+  return hex.test(value) || longToken.test(value) || structure.test(value);
+}
+
+/** Java's bytes are signed. */
+function isByte(value: Json): boolean {
+  return typeof value === 'number' && value >= -128 && value <= 255;
+}
+
+/** FNV-1a. */
+function hashOfText(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  return hash >>> 0;
+}
