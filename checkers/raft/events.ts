@@ -101,7 +101,7 @@ export interface OtherMessage extends Addressed {
   readonly mayHoldEntries?: true;
   /** It is known to be no vote, append or reply. */
   readonly isUnrelated?: true;
-  /** It has only a few words, so it is no snapshot either. */
+  /** It is no snapshot either. */
   readonly isTrivial?: true;
   readonly term?: number;
 }

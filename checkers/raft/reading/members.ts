@@ -126,6 +126,10 @@ export class Members {
     return plainEnvelopes.has(normalizedName(name)) ? this : new Members(name, noMembers, this);
   }
 
+  withoutEnvelopes(): Members {
+    return this.#outer === undefined ? this : new Members(this.label, this.#own);
+  }
+
   hasOwn(name: string): boolean {
     return this.#own.has(name);
   }

@@ -6,6 +6,8 @@ import type { RaftMessage, RaftRequest } from '../events.ts';
 import { embeddedJson } from './embedded-json.ts';
 import { inlineSnapshot } from './inline-snapshot.ts';
 import { type Label, readLabel } from './labels.ts';
+import { fromRaftpb, isWholeRaftpb, type RaftpbEvidence } from './libraries/etcd.ts';
+import { fromHashicorp, hashicorpStruct } from './libraries/hashicorp.ts';
 import {
   groupNames,
   idNames,
@@ -17,7 +19,7 @@ import {
 } from './members.ts';
 import { progressNames, replyOf } from './replies.ts';
 import { requestOf } from './requests.ts';
-import { isPartlyRead, outlineOf, unreadMessage } from './unread.ts';
+import { isPartlyRead, outlineOf, trivialMessage, unreadMessage } from './unread.ts';
 
 export interface Wrapping {
   /** Text that came with the JSON and may name its type, such as the path of an HTTP request. */
@@ -26,6 +28,8 @@ export interface Wrapping {
   readonly request?: RaftRequest | undefined;
   /** What the node sent, if the JSON is the result of an adapter's mapping. */
   readonly original?: Json | undefined;
+  /** What the run's earlier messages have shown. */
+  readonly raftpb?: RaftpbEvidence | undefined;
 }
 
 /** A message is the innermost object with one of these members. */
@@ -72,12 +76,29 @@ function search(
   if (Array.isArray(value)) return searchBatch(value as readonly Json[], outer, wrapping, depth + 1);
   if (!isJsonObject(value)) return [];
   const members = outer.with(value);
+  const ofLibrary = libraryMessageOf(members.withoutEnvelopes(), wrapping);
+  // Beside `Addr`, `ID` names the sender.
+  if (ofLibrary !== undefined)
+    return [Object.assign(ofLibrary, addressOf(members.hasOwn('addr') ? outer : members, wrapping.request))];
   // These requests carry the store's data, which may look like anything.
   const isCarrier = ['prevlogindex', 'lastincludedindex', 'entries'].some((name) => members.hasOwn(name));
   const inner = isCarrier ? [] : searchMembers(value, members, wrapping, depth + 1);
   if (inner.length > 0 || !isTelling(members)) return inner;
   const message = messageOf(members, wrapping);
   return message === undefined ? [] : [Object.assign(message, addressOf(members, wrapping.request))];
+}
+
+function libraryMessageOf(members: Members, { request, raftpb }: Wrapping): RaftMessage | undefined {
+  if (raftpb?.accepts(members) ?? isWholeRaftpb(members)) {
+    const json = fromRaftpb(members);
+    return json === undefined ? trivialMessage() : messageOf(new Members('').with(json), {});
+  }
+  const struct = hashicorpStruct(members, readLabel(members.label), request);
+  if (struct === undefined) return undefined;
+  // Only the first chunk of a streamed snapshot has a term.
+  if (!members.number('term')) return trivialMessage();
+  const label = struct.isReply ? `${struct.call} reply` : struct.call;
+  return messageOf(new Members(label).with(fromHashicorp(members, struct)), {});
 }
 
 function isTelling(members: Members): boolean {

@@ -8,7 +8,7 @@ import { idNames, Members, normalizedName, opaqueNames, typeNames } from './memb
 /** `original` is what the node sent, if `value` is the result of an adapter's mapping. */
 export function unreadMessage(value: Json, original = value): OtherMessage {
   const members = new Members('').with(isJsonObject(value) ? value : {});
-  if (isTrivial(value, members)) return { type: 'other', isUnrelated: true, isTrivial: true };
+  if (isTrivial(value, members)) return trivialMessage();
   const [term, id] = [members.number('term'), members.firstScalar(idNames)];
   return {
     type: 'other',
@@ -18,6 +18,10 @@ export function unreadMessage(value: Json, original = value): OtherMessage {
     ...(id !== undefined && (term !== undefined || /^\d{1,9}$/.test(id)) && { id }),
     outline: outlineOf(original),
   };
+}
+
+export function trivialMessage(): OtherMessage {
+  return { type: 'other', isUnrelated: true, isTrivial: true };
 }
 
 const otherNameForLog = /"(?!last_?log_?(?:index|term)")\w*(?:last|log)\w*":/i;

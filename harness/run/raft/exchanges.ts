@@ -1,15 +1,10 @@
 // Reads the messages on the network, and gives a request and its response the same ID.
 
-import {
-  type Family,
-  familyOf,
-  isRequest,
-  type RaftMessage,
-  type RaftRequest,
-} from '../../../checkers/raft/events.ts';
+import { type Family, familyOf, isRequest, type RaftMessage } from '../../../checkers/raft/events.ts';
+import { RaftpbEvidence } from '../../../checkers/raft/reading/libraries/etcd.ts';
 import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
 import type { Payload } from '../traffic/payload.ts';
-import { isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
+import { type Delivery, isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
 
 /** A request that is lost never gets a response. */
 const maxOpenRequests = 10_000;
@@ -21,16 +16,17 @@ export class Exchanges {
   readonly #open = new Map<string, RaftMessage>();
   /** The store posts its replies as requests of their own in these families, so a response is only a receipt. */
   readonly #postedReplies = new Set<Family>();
+  readonly #raftpb = new RaftpbEvidence();
 
   messagesIn(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
     const { exchange } = payload;
-    if (exchange === undefined) return readPayload(payload, role, { channel });
+    if (exchange === undefined) return readPayload(payload, role, { channel, raftpb: this.#raftpb });
     const id = `${channel}.${exchange.number}`;
     return exchange.isResponse ? this.#inResponse(id, payload, role) : this.#inRequest(id, payload, role);
   }
 
   #inRequest(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
-    const messages = readPayload(payload, role);
+    const messages = readPayload(payload, role, { raftpb: this.#raftpb });
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
     // The response to a body with several requests may answer any of them.
@@ -41,9 +37,17 @@ export class Exchanges {
     return isRequest(only) || only.type === 'other' ? [withId(only, id)] : messages;
   }
 
+  /** etcd/raft has no calls, so a response is a receipt, or carries messages as a request does. */
+  #afterRaftpb(payload: Payload, role: RaftRole): readonly RaftMessage[] {
+    const messages = readPayload(payload, role, { raftpb: this.#raftpb });
+    return messages.filter((each) => each.type !== 'other' || each.mayHoldEntries);
+  }
+
   #inResponse(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
     const request = this.#open.get(id);
     this.#open.delete(id);
+    const mayBeRaftpb = request?.type !== 'other' || request.isTrivial;
+    if (this.#raftpb.isEstablished && mayBeRaftpb) return this.#afterRaftpb(payload, role);
     const messages = readResponse(payload, role, request);
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
@@ -74,7 +78,9 @@ function readResponse(
 function readPayload(
   { json, label }: Payload,
   role: RaftRole,
-  { request, channel }: { request?: RaftRequest; channel?: number | undefined } = {},
+  { request, channel, raftpb }: Delivery = {},
 ): readonly RaftMessage[] {
-  return json === undefined ? [notJson] : readMessages(json, { label, request, channel }, role).messages;
+  return json === undefined
+    ? [notJson]
+    : readMessages(json, { label, request, channel, raftpb }, role).messages;
 }

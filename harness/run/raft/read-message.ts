@@ -1,11 +1,12 @@
 // Turns JSON that a node has sent into the paper's messages, with the adapter's function for other names.
 
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
-import type { RaftMessage } from '../../../checkers/raft/events.ts';
+import { isUnread, type RaftMessage } from '../../../checkers/raft/events.ts';
 import { recognize, type Wrapping } from '../../../checkers/raft/reading/recognize.ts';
 import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
 import { errorText } from '../../core/error-text.ts';
 import type { SystemRole } from '../../core/system.ts';
+import { withUnmarshaled } from '../traffic/protocols/rafthttp/raftpb.ts';
 
 /** The roles whose nodes may form a Raft cluster. */
 export interface RaftRole extends Pick<SystemRole, 'system' | 'nodes'> {
@@ -19,7 +20,7 @@ export function isUnrelated(message: RaftMessage): boolean {
   return message.type === 'other' && message.isUnrelated === true;
 }
 
-interface Delivery extends Wrapping {
+export interface Delivery extends Wrapping {
   readonly channel?: number | undefined;
 }
 
@@ -38,15 +39,22 @@ export function readMessages(
 ): Reading {
   const mapped = mappedBy(system, json, wrapping);
   if (isEmpty(mapped)) return { messages: [unrelated], mapped };
+  if (mapped !== undefined) wrapping.raftpb?.ruleOut();
   // The function's result says by itself which message it is.
   const messages =
     mapped === undefined
-      ? recognize(clean(json), wrapping)
+      ? readUnmapped(clean(json), wrapping)
       : recognize(clean(mapped), { request: wrapping.request, original: json });
   return {
     messages: group === undefined ? messages : messages.map((each) => inGroup(each, group, wrapping)),
     mapped,
   };
+}
+
+function readUnmapped(json: Json, wrapping: Wrapping): readonly RaftMessage[] {
+  const messages = recognize(json, wrapping);
+  const decoded = messages.every(isUnread) ? withUnmarshaled(json) : undefined;
+  return decoded === undefined ? messages : recognize(decoded, wrapping);
 }
 
 function isEmpty(json: Json | undefined): boolean {

@@ -1,7 +1,8 @@
 // hashicorp/raft's NetworkTransport. A request is a type byte and a MessagePack map. Replies come in the same order, each as an error
 // text and a map. The result has the paper's names.
 
-import type { Json } from '../../../../checkers/json.ts';
+import { fromHashicorp } from '../../../../checkers/raft/reading/libraries/hashicorp.ts';
+import { Members } from '../../../../checkers/raft/reading/members.ts';
 import type { Input, Reading } from '../input.ts';
 import { beginsWith, type Protocol } from '../protocol.ts';
 import { readValue } from './hashicorp/message-pack.ts';
@@ -11,25 +12,14 @@ import { replyLabel } from './rpc-values.ts';
 const calls = ['AppendEntries', 'RequestVote', 'InstallSnapshot', 'TimeoutNow', 'RequestPreVote'] as const;
 type Call = (typeof calls)[number];
 
-/** The members of all requests and replies. Each has only some. */
+/** The members that the transport itself has to read. */
 interface Fields {
-  readonly Term: number;
-  readonly PrevLogEntry: number;
-  readonly PrevLogTerm: number;
-  readonly Entries:
+  readonly Entries?:
     | readonly { readonly Term: number; readonly Type: number; readonly Data: Uint8Array | null }[]
     | null;
-  readonly LeaderCommitIndex: number;
-  readonly LastLogIndex: number;
-  readonly LastLogTerm: number;
   readonly Size: number;
-  readonly Granted: boolean;
-  readonly Success: boolean;
-  readonly LastLog: number;
 }
 
-/** AddPeer and RemovePeer of early versions, and Configuration. */
-const configurationEntries = [2, 3, 5];
 /** Which member comes first depends on the call, the version and the codec. */
 const firstKeys = ['Addr', 'Candidate', 'Configuration', 'Entries', 'ProtocolVersion'].map(
   (name) => String.fromCharCode(0xa0 + name.length) + name,
@@ -71,7 +61,7 @@ function* readRequests(input: Input, unanswered: Call[]): Reading {
     const fields = (yield* readValue(input)) as Fields;
     if (call === 'TimeoutNow') continue;
     const exchange = { number, isResponse: false };
-    input.emit({ json: requestOf(call, fields), label: call, exchange });
+    input.emit({ json: fromHashicorp(membersOf(fields), { call, isReply: false }), label: call, exchange });
     if (call === 'InstallSnapshot') yield* input.pass(fields.Size);
   }
 }
@@ -85,31 +75,19 @@ function* readReplies(input: Input, unanswered: Call[]): Reading {
     // The caller ignores a reply that comes with an error.
     if (call === 'TimeoutNow' || error.length > 0) continue;
     const exchange = { number, isResponse: true };
-    input.emit({ json: replyOf(call, fields), label: replyLabel(call), exchange });
+    input.emit({
+      json: fromHashicorp(membersOf(fields), { call, isReply: true }),
+      label: replyLabel(call),
+      exchange,
+    });
   }
 }
 
-function requestOf(call: Call, fields: Fields): Json {
-  const { Term: term, LastLogIndex, LastLogTerm } = fields;
-  if (call === 'InstallSnapshot')
-    return { term, lastIncludedIndex: LastLogIndex, lastIncludedTerm: LastLogTerm };
-  if (call !== 'AppendEntries')
-    return { term, lastLogIndex: LastLogIndex, lastLogTerm: LastLogTerm, preVote: call === 'RequestPreVote' };
-  return {
-    term,
-    prevLogIndex: fields.PrevLogEntry,
-    prevLogTerm: fields.PrevLogTerm,
-    entries: (fields.Entries ?? []).map(({ Term, Type, Data }) => ({
-      term: Term,
-      type: configurationEntries.includes(Type) ? 'configuration' : 'command',
-      data: Data instanceof Uint8Array ? Buffer.from(Data).toString('base64') : '',
-    })),
-    leaderCommit: fields.LeaderCommitIndex,
-  };
-}
-
-function replyOf(call: Call, { Term: term, Granted, Success: success, LastLog }: Fields): Json {
-  if (call === 'AppendEntries') return { term, success, lastLogIndex: LastLog };
-  if (call === 'InstallSnapshot') return { term, success };
-  return { term, voteGranted: Granted, preVote: call === 'RequestPreVote' };
+function membersOf(fields: Fields): Members {
+  const entries = (fields.Entries ?? []).map(({ Term, Type, Data }) => ({
+    Term,
+    Type,
+    Data: Data instanceof Uint8Array ? Buffer.from(Data).toString('base64') : '',
+  }));
+  return new Members('').with(Object.assign(fields as object, { Entries: entries }));
 }

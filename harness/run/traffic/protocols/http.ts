@@ -1,10 +1,11 @@
-// JSON in HTTP/1 bodies. After an upgrade or a CONNECT, the connection is read as whatever follows.
+// JSON, or a message of etcd/raft, in HTTP/1 bodies. After an upgrade or a CONNECT, the connection is read as whatever follows.
 
 import type { Input, Reading } from '../input.ts';
-import type { Obstacle } from '../payload.ts';
+import { maxMessageBytes, type Obstacle } from '../payload.ts';
 import type { Protocol } from '../protocol.ts';
 import { httpDecoder, type MessageReader } from './http/messages.ts';
 import { JsonScanner, maxFramingBytes, notJson } from './json/json-scanner.ts';
+import { mayBeginRaftpb, unmarshal } from './rafthttp/raftpb.ts';
 
 const requestLine = /^[A-Z]{3,7} \S+ HTTP\/1\.[01]/;
 /** A brace is excluded, since `VOTE {…}` may be a whole message. */
@@ -33,6 +34,14 @@ const readJsonBody: MessageReader = function* (input, { request, status, headers
   let hasPayload = false;
 
   function* readObjects(body: Input): Reading {
+    const length = Number(headers.get('content-length'));
+    const mayBeRaftpb = length <= maxMessageBytes && mayBeginRaftpb(yield* body.peek(1));
+    const json = mayBeRaftpb ? unmarshal(yield* body.peek(length)) : undefined;
+    if (json !== undefined) {
+      yield* body.pass(length);
+      hasPayload = true;
+      return body.emit({ json, label: path, exchange });
+    }
     const scanner = new JsonScanner(path);
     for (;;) {
       const bytes = yield* body.takeSome();

@@ -1,55 +1,13 @@
 // etcd's peer transport. A receiver opens two streams to each peer, so most messages travel in HTTP responses that never end.
 // Snapshots are posted, and so are messages while a stream is down. The result has the paper's names.
 
-import type { Type } from 'protobufjs';
-import type { Json } from '../../../../checkers/json.ts';
+import { fromRaftpb } from '../../../../checkers/raft/reading/libraries/etcd.ts';
+import { Members } from '../../../../checkers/raft/reading/members.ts';
 import type { Input, Reading } from '../input.ts';
-import { library } from '../libraries.ts';
 import { beginsWith, type Protocol } from '../protocol.ts';
 import { type HttpMessage, httpDecoder } from './http/messages.ts';
+import { type Decoded, decode, type Entry, type Message } from './rafthttp/raftpb.ts';
 
-/** The fields of raftpb that the rules need. */
-const schema = `syntax = "proto3";
-  message Entry { int32 type = 1; uint64 term = 2; bytes data = 4; }
-  message SnapshotMetadata { uint64 index = 2; uint64 term = 3; }
-  message Snapshot { SnapshotMetadata metadata = 2; }
-  message Message {
-    int32 type = 1; uint64 term = 4; uint64 logTerm = 5; uint64 index = 6; repeated Entry entries = 7;
-    uint64 commit = 8; Snapshot snapshot = 9; bool reject = 10;
-  }`;
-
-interface Entry {
-  readonly type: number;
-  readonly term: number;
-  readonly data: string;
-}
-
-interface Message {
-  readonly type: number;
-  readonly term: number;
-  readonly logTerm: number;
-  readonly index: number;
-  readonly entries: readonly Entry[];
-  readonly commit: number;
-  readonly snapshot: { readonly metadata: { readonly index: number; readonly term: number } };
-  readonly reject: boolean;
-}
-
-interface Decoded {
-  readonly Entry: Entry;
-  readonly Message: Message;
-}
-
-const messageTypes = {
-  append: 3,
-  appendReply: 4,
-  vote: 5,
-  voteReply: 6,
-  snapshot: 7,
-  preVote: 17,
-  preVoteReply: 18,
-};
-const normalEntry = 0;
 /** The first byte of each item in the stream of appends. */
 const appendForms = { keepAlive: 0, continued: 1, whole: 2 };
 
@@ -120,52 +78,7 @@ function* readSized<Name extends keyof Decoded>(body: Input, name: Name): Readin
   return decode(name, yield* body.take(yield* readNumber(body)));
 }
 
-const types: Partial<Record<keyof Decoded, Type>> = {};
-
-function decode<Name extends keyof Decoded>(name: Name, bytes: Buffer): Decoded[Name] {
-  const type = types[name] ?? library('protobuf').parse(schema).root.lookupType(name);
-  types[name] = type;
-  return type.toObject(type.decode(bytes), { defaults: true, longs: Number, bytes: String }) as Decoded[Name];
-}
-
 function emit(body: Input, message: Message): void {
-  const json = inPaperNames(message);
+  const json = fromRaftpb(new Members('').with(message));
   if (json !== undefined) body.emit({ json });
-}
-
-/** Undefined for the messages that say nothing about a log or a vote, such as proposals, reads and heartbeats. */
-function inPaperNames(message: Message): Json | undefined {
-  const { type, term, logTerm, index, commit, reject } = message;
-  switch (type) {
-    case messageTypes.append: {
-      const entries = message.entries.map((entry) => ({
-        term: entry.term,
-        type: entry.type === normalEntry ? 'command' : 'configuration',
-        data: entry.data,
-      }));
-      return { term, prevLogIndex: index, prevLogTerm: logTerm, entries, leaderCommit: commit };
-    }
-    case messageTypes.appendReply:
-      if (reject) return { term, success: false, prevLogIndex: index };
-      // Without an index it only tells a deposed leader the term, and may answer a heartbeat.
-      return index === 0 ? undefined : { term, success: true, matchIndex: index };
-    case messageTypes.vote:
-    case messageTypes.preVote:
-      return {
-        type: 'RequestVote',
-        term,
-        lastLogIndex: index,
-        lastLogTerm: logTerm,
-        preVote: type === messageTypes.preVote,
-      };
-    case messageTypes.voteReply:
-    case messageTypes.preVoteReply:
-      return { term, voteGranted: !reject, preVote: type === messageTypes.preVoteReply };
-    case messageTypes.snapshot: {
-      const { metadata } = message.snapshot;
-      return { term, lastIncludedIndex: metadata.index, lastIncludedTerm: metadata.term };
-    }
-    default:
-      return undefined;
-  }
 }
