@@ -6,6 +6,7 @@ import { type RaftRecording, reachedLimit } from './events.ts';
 import { type GroupCheck, type GroupFindings, groupCheck } from './group-check.ts';
 import type { UnreadKind } from './legibility.ts';
 import { overviewOf, type RaftOverview } from './overview/overview.ts';
+import type { UnreadExample } from './reading/shapes.ts';
 import { type Breach, type RaftRuleName, raftRuleNames } from './rule-names.ts';
 import { type Circumstances, Knowledge, undisturbed } from './rules/knowledge.ts';
 import { type Situation, situationNames } from './situations.ts';
@@ -21,6 +22,8 @@ export type RaftFindings = {
   readonly pairedReplies: number;
   /** The kinds of which no message was understood, in the group that was read best. */
   readonly unreadKinds: readonly UnreadKind[];
+  /** Absent in the findings that earlier releases saved. */
+  readonly unreadExamples?: readonly UnreadExample[];
   /** How many cases each rule has decided. */
   readonly cases: Readonly<Record<RaftRuleName, number>>;
   /** The first breach of each rule, in order. */
@@ -71,6 +74,7 @@ export function* checkRaftInSlices(
     replies: sum(({ replies }) => replies),
     pairedReplies: sum(({ pairedReplies }) => pairedReplies),
     unreadKinds: (bestRead ?? groups[0])?.unreadKinds ?? [],
+    unreadExamples: groups.flatMap(({ unreadExamples }) => unreadExamples),
     cases: Object.fromEntries(cases) as RaftFindings['cases'],
     breaches: breaches.filter((breach) => breaches.find(({ rule }) => rule === breach.rule) === breach),
     situations: situationNames.filter((name) => groups.some(({ situations }) => situations.has(name))),

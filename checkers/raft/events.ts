@@ -18,6 +18,15 @@ export interface RaftEntry {
   readonly isConfiguration?: true;
 }
 
+/** How a message traveled. An asterisk stands for each part of a path that may be the store's data. */
+export type Origin = {
+  /** The path, the RPC method or the type of the message, or of the request that it answers. */
+  readonly method: string;
+  /** What the adapter's `raftMessage` gets with it. */
+  readonly label: string;
+  readonly isResponse?: true;
+};
+
 interface Addressed {
   /** A request and its reply have the same one. */
   readonly id?: string;
@@ -25,6 +34,8 @@ interface Addressed {
   readonly group?: string;
   /** Its JSON without the values, if a member that matters was not found. */
   readonly outline?: string;
+  /** Set if it has an outline, and was read from the network. */
+  readonly origin?: Origin;
 }
 
 export interface VoteRequest extends Addressed {

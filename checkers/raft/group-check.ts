@@ -8,6 +8,7 @@ import { picturesOf } from './node-pictures.ts';
 import { NodeViews } from './node-views.ts';
 import { type Election, ElectionLog } from './overview/election-log.ts';
 import type { GroupOverview } from './overview/overview.ts';
+import type { UnreadExample } from './reading/shapes.ts';
 import type { Breach, RaftRuleName } from './rule-names.ts';
 import { CommitRules, Commits } from './rules/commits.ts';
 import { ElectionRules } from './rules/elections.ts';
@@ -27,6 +28,7 @@ export interface GroupFindings {
   readonly replies: number;
   readonly pairedReplies: number;
   readonly unreadKinds: readonly UnreadKind[];
+  readonly unreadExamples: readonly UnreadExample[];
   readonly cases: ReadonlyMap<RaftRuleName, number>;
   readonly breaches: readonly Breach[];
   readonly situations: ReadonlyMap<Situation, number>;
@@ -123,6 +125,7 @@ export function groupCheck(
       replies,
       pairedReplies,
       unreadKinds: legibility.unreadKinds(),
+      unreadExamples: legibility.examples(),
       endsAt,
       overview,
     };

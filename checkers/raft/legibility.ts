@@ -1,7 +1,7 @@
 // How much of a group's traffic was understood, and which kinds of messages were not.
 
-import { DefaultMap } from './collections.ts';
-import { type Append, hasEntries, isUnread } from './events.ts';
+import { type Append, hasEntries, isUnread, type RaftMessage } from './events.ts';
+import { shapesOf, type UnreadExample } from './reading/shapes.ts';
 import { isPartlyRead } from './reading/unread.ts';
 import type { Knowledge } from './rules/knowledge.ts';
 import type { MessageStep } from './steps.ts';
@@ -14,6 +14,8 @@ export type UnreadKind = {
   /** The outline of an unread message that may be of that kind. */
   readonly example?: string;
 };
+
+const maxExamples = 200;
 
 export class Legibility {
   /** Of the messages that were sent. */
@@ -28,9 +30,7 @@ export class Legibility {
   #firstMessage: MessageStep | undefined;
   #leader: string | undefined;
   #beginsWithLog = false;
-  /** By node, until there is a leader: the outlines of the last unread messages that it sent and received. */
-  readonly #lastOutlines = new DefaultMap<string, { send?: string; receive?: string }>(() => ({}));
-  readonly #examples = new Map<EssentialKind, { readonly outline: string; readonly score: number }>();
+  readonly #examples = new Map<string, UnreadExample>();
 
   constructor(knowledge: Knowledge) {
     this.#knowledge = knowledge;
@@ -38,12 +38,10 @@ export class Legibility {
 
   learn(step: MessageStep): void {
     const { kind, node, message } = step;
-    if (isUnread(message) && message.outline !== undefined && step.sentAs === undefined)
-      this.#addExample(kind === 'send' ? step.peer : node, message.outline, message.mayHoldEntries === true);
-    if (isUnread(message) && message.outline !== undefined && this.#leader === undefined)
-      this.#lastOutlines.of(node)[kind] = message.outline;
+    const hasUnreadPart = isUnread(message) || isPartlyRead(message);
+    if (hasUnreadPart && step.sentAs === undefined) this.#addExample(message);
     if (kind !== 'send') return;
-    if (isUnread(message) || isPartlyRead(message)) this.unread++;
+    if (hasUnreadPart) this.unread++;
     else if (message.type !== 'other') this.understood++;
     if (message.type === 'vote-reply' || message.type === 'append-reply') {
       this.replies++;
@@ -52,31 +50,27 @@ export class Legibility {
     this.#showsEntries ||= hasEntries(message);
     this.#showsCandidates ||= message.type === 'vote' && !message.isPreVote;
     if (message.type === 'append') {
-      if (this.#leader === undefined) this.#addFirstAppend(node, message);
+      if (this.#leader === undefined)
+        this.#beginsWithLog = (message.prev?.index ?? 0) > 0 || (message.commit ?? 0) > 0;
       this.#leader = node;
     } else if (this.#leader === undefined) this.#firstMessage ??= step;
   }
 
-  /** The first leader has just asked for votes, and received one. */
-  #addFirstAppend(leader: string, { prev, commit = 0 }: Append): void {
-    this.#beginsWithLog = (prev?.index ?? 0) > 0 || commit > 0;
-    const { send, receive } = this.#lastOutlines.of(leader);
-    if (send !== undefined) this.#examples.set('vote request', { outline: send, score: Infinity });
-    if (receive !== undefined) this.#examples.set('vote', { outline: receive, score: Infinity });
+  #addExample(message: RaftMessage): void {
+    const { outline, origin } = message;
+    if (outline === undefined || this.#examples.size >= maxExamples) return;
+    const { hasUnreadEntries, mayHoldSnapshot }: Partial<Append> = message.type === 'append' ? message : {};
+    const example = {
+      outline,
+      origin,
+      ...(hasUnreadEntries && { hasUnreadEntries }),
+      ...(mayHoldSnapshot && { mayHoldSnapshot }),
+    };
+    this.#examples.set(JSON.stringify(example), example);
   }
 
-  /** Keeps the outline that has the most traits of each kind. */
-  #addExample(receiver: string, outline: string, mayHoldEntries: boolean): void {
-    const hasTerm = /term/i.test(outline);
-    const isAnswer = outline.includes(':false');
-    const traits = {
-      append: [hasTerm, mayHoldEntries, /append|entr/i.test(outline)],
-      acknowledgment: [hasTerm, isAnswer, receiver === this.#leader, /append|ack|match/i.test(outline)],
-    };
-    for (const kind of ['append', 'acknowledgment'] as const) {
-      const score = traits[kind].filter(Boolean).length;
-      if (score > (this.#examples.get(kind)?.score ?? -1)) this.#examples.set(kind, { outline, score });
-    }
+  examples(): readonly UnreadExample[] {
+    return [...this.#examples.values()];
   }
 
   /** Whether the leader spoke first, in a message with room for a term and the end of its log. */
@@ -100,8 +94,9 @@ export class Legibility {
     if (!dialect.showsVotes && !isFounder) kinds.push('vote');
     else if (!this.#showsCandidates && !isFounder && !cases.has('two-votes')) kinds.push('vote request');
     if (!dialect.showsAcknowledgments) kinds.push('acknowledgment');
+    const shapes = shapesOf(this.examples());
     return kinds.map((kind) => {
-      const example = this.#examples.get(kind)?.outline;
+      const example = shapes.find((shape) => shape.kind === kind)?.outline;
       return example === undefined ? { kind } : { kind, example };
     });
   }

@@ -22,8 +22,13 @@ export function inPaperTerms(message: RaftMessage, spelling: Spelling): RaftMess
   }
 }
 
-function asUnread({ id, outline }: RaftMessage): OtherMessage {
-  return { type: 'other', ...(id !== undefined && { id }), ...(outline !== undefined && { outline }) };
+function asUnread({ id, outline, origin }: RaftMessage): OtherMessage {
+  return {
+    type: 'other',
+    ...(id !== undefined && { id }),
+    ...(outline !== undefined && { outline }),
+    ...(origin !== undefined && { origin }),
+  };
 }
 
 function withCommitIndex<Message extends Append | Heartbeat | AppendReply>(

@@ -54,7 +54,7 @@ const envelopeNames = ['body', 'message', 'msg', 'params', 'args', 'request', 'r
 const maxDepth = 3;
 const maxMembers = 20;
 /** The names of members and types have no digits, unlike most keys and tokens. */
-const identifier = /^[a-z_$./-]{1,40}$/i;
+export const identifier = /^[a-z_$./-]{1,40}$/i;
 
 /** JSON with the same member names. Only the values that name a type are kept, and the others become 0, '' or false. */
 export function outlineOf(value: Json): string {
@@ -81,7 +81,7 @@ function mayBeMessage(value: Json | undefined, depth: number): boolean {
   if (typeof value !== 'object' || value === null || depth === 0) return false;
   const members = Object.entries(value).slice(0, maxMembers);
   return members.some(
-    ([name, member]) => /^(?:current_?)?term$|^type$/i.test(name) || mayBeMessage(member, depth - 1),
+    ([name, member]) => /term$|^(?:epoch|type)$/i.test(name) || mayBeMessage(member, depth - 1),
   );
 }
 

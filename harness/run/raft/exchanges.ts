@@ -1,9 +1,12 @@
 // Reads the messages on the network, and gives a request and its response the same ID.
 
+import { RecentMap } from '../../../checkers/raft/collections.ts';
 import { type Family, familyOf, isRequest, type RaftMessage } from '../../../checkers/raft/events.ts';
 import { RaftpbEvidence } from '../../../checkers/raft/reading/libraries/etcd.ts';
+import { labelPattern, methodOf } from '../../../checkers/raft/reading/origin.ts';
 import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
 import type { Payload } from '../traffic/payload.ts';
+import { Methods } from './methods.ts';
 import { type Delivery, isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
 
 /** A request that is lost never gets a response. */
@@ -12,6 +15,8 @@ const maxOpenRequests = 10_000;
 const notJson: RaftMessage = { type: 'other', mayHoldEntries: true };
 
 export class Exchanges {
+  readonly methods = new Methods();
+  readonly #openMethods = new RecentMap<string, string>(maxOpenRequests);
   /** The requests with one message that have no response yet, oldest first. */
   readonly #open = new Map<string, RaftMessage>();
   /** The store posts its replies as requests of their own in these families, so a response is only a receipt. */
@@ -19,6 +24,32 @@ export class Exchanges {
   readonly #raftpb = new RaftpbEvidence();
 
   messagesIn(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
+    const messages = this.#read(payload, channel, role);
+    const method = this.#methodOf(payload, channel);
+    const isResponse = payload.exchange?.isResponse === true;
+    this.methods.add(method, payload.json, messages, isResponse);
+    return messages.map((message) => {
+      if (message.outline === undefined) return message;
+      const origin = { method, label: labelPattern(payload.label ?? ''), ...(isResponse && { isResponse }) };
+      return Object.assign({}, message, { origin });
+    });
+  }
+
+  /** A response has the method of its request. */
+  #methodOf({ json, label = '', requestPath = '', exchange }: Payload, channel: number | undefined): string {
+    if (exchange === undefined) return methodOf(json, label);
+    const id = `${channel}.${exchange.number}`;
+    if (exchange.isResponse) {
+      const method = this.#openMethods.get(id) ?? labelPattern(requestPath);
+      this.#openMethods.delete(id);
+      return method;
+    }
+    const method = methodOf(json, label);
+    this.#openMethods.set(id, method);
+    return method;
+  }
+
+  #read(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
     const { exchange } = payload;
     if (exchange === undefined) return readPayload(payload, role, { channel, raftpb: this.#raftpb });
     const id = `${channel}.${exchange.number}`;

@@ -73,7 +73,7 @@ export class NetworkSource implements MessageSource {
   }
 
   events(origin: number): Iterable<RaftEvent> {
-    return this.#log.events(origin);
+    return this.#exchanges.methods.withoutOthers(this.#log.events(origin));
   }
 
   #onSend(tapped: TappedMessage): readonly OnArrival[] {

@@ -17,6 +17,8 @@ export interface Payload {
   readonly obstacle?: Obstacle;
   /** Text that may name its type: the path of its HTTP request, its RPC method, or the word before it. */
   readonly label?: string | undefined;
+  /** In an HTTP response: the path of its request, which may have had no body. */
+  readonly requestPath?: string;
   /** A request and its response have the same number within their connection. */
   readonly exchange?: { readonly number: number; readonly isResponse: boolean } | undefined;
 }

@@ -83,9 +83,9 @@ it('says where checking ended', () => {
 it.each<[string, Json, Json, string]>([
   [
     'vote',
-    { type: 'ballot', term: 1, yes: true, token: 'secret' },
+    { type: 'VoteReply', term: 1, yes: true, token: 'secret' },
     { term: 1, success: true },
-    '"ballot") return { term: m.term, voteGranted: … }',
+    '"VoteReply") return { term: m.term, voteGranted: … }',
   ],
   [
     'acknowledgment',

@@ -25,7 +25,7 @@ import { asOneCheck, excusedEvent, type Judgement, toleratedEvent, withItems } f
 import { idleRaftRules, raftDoubt, undeclaredRaft, unseenRaft } from './listed-excuses.ts';
 import { raftCheck } from './signatures.ts';
 import { withStalls } from './stall-activity.ts';
-import { noMessagesText, unreadKindsText } from './unread-raft.ts';
+import { noMessagesText, unreadKindsText, unreadMessagesText } from './unread-raft.ts';
 
 export function raftFindingsOf(
   recording: RaftRecording | undefined,
@@ -104,12 +104,12 @@ function inCases(count: number): ItemEvidence {
   return { count, unit: 'cases' };
 }
 
-const unreadDoubt = {
-  what: 'the messages that were not understood',
-  why: "they may be Raft's; map them with `raftMessage` in the adapter",
-};
-
-function gapsOf({ cases, doubts, unread }: RaftFindings, { plan }: JudgedRun): readonly ExcusedEvent[] {
+function gapsOf(findings: RaftFindings, { plan, raftObstacle }: JudgedRun): readonly ExcusedEvent[] {
+  const { cases, doubts, unread } = findings;
+  const unreadDoubt = {
+    what: 'the messages that were not understood',
+    why: unreadMessagesText(findings, raftObstacle),
+  };
   const idle = raftRuleNames.filter((name) => cases[name] === 0);
   const all = unread === 0 || plan.isKnownRaft ? doubts : [...doubts, unreadDoubt];
   return [
@@ -143,13 +143,18 @@ function raftWarnings(
 
 function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }: JudgedRun): CheckResult {
   const { messages, unreadKinds, breaches } = findings;
-  const { overview: _onlyForReports, stalls: _ofOtherChecks, ...published } = findings;
+  const {
+    overview: _onlyForReports,
+    stalls: _ofOtherChecks,
+    unreadExamples: _onlyForAdvice,
+    ...published
+  } = findings;
   const details = { ...published, doubts: findings.doubts.map(({ what, why }) => `${what}, since ${why}`) };
   const forbidden = breaches.filter(({ rule }) => !allow.includes(rule));
   if (forbidden.length > 0)
     return { ...invalidResult(forbidden), details: { ...details, breaches: forbidden } };
   if (unreadKinds.length > 0)
-    return { validity: 'unknown', summary: unreadKindsText(unreadKinds, raftObstacle), details };
+    return { validity: 'unknown', summary: unreadKindsText(findings, raftObstacle), details };
   const unchecked = `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`;
   if (messages === 0) return { validity: 'unknown', summary: unchecked, details };
   const allowed = allowedText(findings);

@@ -1,6 +1,6 @@
-// Says why a store's Raft messages gave no verdict, and what its user can do about that.
+// Says why a store's Raft messages were not understood, and what its user can do about that.
 
-import type { UnreadKind } from '../../../checkers/raft/legibility.ts';
+import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { mappingHint } from '../../../checkers/raft/reading/mapping-hint.ts';
 import { raftLogVariable } from '../raft/file-source.ts';
 import type { Obstacle } from '../traffic/payload.ts';
@@ -16,15 +16,28 @@ function obstacleText({ seen, remedy = writeThemDown }: Obstacle): string {
   return `the nodes sent ${seen}; ${remedy}`;
 }
 
-export function unreadKindsText(unread: readonly UnreadKind[], obstacle: Obstacle | undefined): string {
-  const kinds = new Intl.ListFormat('en', { type: 'disjunction' }).format(unread.map(({ kind }) => kind));
+export function unreadKindsText(findings: RaftFindings, obstacle: Obstacle | undefined): string {
+  const kinds = new Intl.ListFormat('en', { type: 'disjunction' }).format(
+    findings.unreadKinds.map(({ kind }) => kind),
+  );
   const problem = `no Raft ${kinds} was understood`;
   if (obstacle?.remedy !== undefined) return `${problem}: ${obstacleText(obstacle)}`;
-  for (const { kind, example } of unread) {
-    if (example === undefined) continue;
-    const { names, code } = mappingHint(kind, example);
-    return `${problem}; one unread message has the members ${names.join(', ')}; map it to the paper's names in the adapter, beginning with \`${code}\``;
-  }
+  const advice = mappingAdvice(findings);
+  if (advice !== undefined) return `${problem}; ${advice}`;
   if (obstacle !== undefined) return `${problem}: ${obstacleText(obstacle)}`;
   return `${problem}; check that raftMessage maps every kind of message, with its group if there are several, or have the nodes append them all to the file in ${raftLogVariable}`;
+}
+
+/** Why unread messages leave a doubt in a valid run. */
+export function unreadMessagesText(findings: RaftFindings, obstacle: Obstacle | undefined): string {
+  const clauses = ["they may be Raft's", obstacle && obstacleText(obstacle), mappingAdvice(findings)];
+  return clauses.filter(Boolean).join('; ');
+}
+
+function mappingAdvice({ unreadExamples = [] }: RaftFindings): string | undefined {
+  const { shapes, omittedShapes, code } = mappingHint(unreadExamples);
+  if (shapes.length === 0) return undefined;
+  const unread = `unread: ${shapes.join(', ')}${omittedShapes === 0 ? '' : `, and ${omittedShapes} more`}`;
+  if (code === undefined) return unread;
+  return `${unread}; add \`${code}\` to the adapter, and fill in each … (see docs/raft.md#messages-with-other-names), or return {} for a message that is not Raft's`;
 }

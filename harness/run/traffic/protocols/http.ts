@@ -30,6 +30,7 @@ export const http: Protocol = {
 const readJsonBody: MessageReader = function* (input, { request, status, headers }, passBody) {
   const exchange = { number: request.number, isResponse: status !== undefined };
   const path = exchange.isResponse ? '' : request.path;
+  const context = exchange.isResponse ? { exchange, requestPath: request.path } : { exchange };
   const isCompressed = /gzip|deflate|br|zstd|snappy/i.test(headers.get('content-encoding') ?? '');
   let hasPayload = false;
 
@@ -46,8 +47,7 @@ const readJsonBody: MessageReader = function* (input, { request, status, headers
     for (;;) {
       const bytes = yield* body.takeSome();
       const found = isCompressed ? [{ payload: { obstacle: compression }, end: 1 }] : scanner.push(bytes);
-      for (const { payload, end } of found)
-        body.emit(Object.assign(payload, { exchange }), bytes.length - end);
+      for (const { payload, end } of found) body.emit(Object.assign(payload, context), bytes.length - end);
       hasPayload ||= found.length > 0;
     }
   }
