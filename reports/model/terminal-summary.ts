@@ -12,6 +12,7 @@ import { splitTrailingCommand } from '../text/trailing-command.ts';
 import { wrappedText } from '../text/wrap-text.ts';
 import { canMinimize } from './can-minimize.ts';
 import { asSentence, violationSections } from './describe-violation.ts';
+import { raftAdviceParagraph } from './raft-advice.ts';
 import { rivalWriters } from './rival-writers.ts';
 import { isImported, isSimulated, okShareText, runFacts } from './run-facts.ts';
 import { answerNotes } from './run-remarks.ts';
@@ -70,6 +71,7 @@ export function terminalSummary(
     ...logOfProblem(run).flatMap(wrap),
     ...answerNotes(run).map(lineOf).flatMap(wrap),
     ...plainLines(remarkParts(run, { listsDetails: directory === undefined, maxWarnings })).flatMap(wrap),
+    ...raftAdviceParagraph(run),
     '',
     ...(directory === undefined ? [] : [`Report:  ${singleLine(directory)}/report.html`]),
     `Next:    ${nextCommand(run, directory, isLatest)}`,

@@ -10,6 +10,7 @@ import { canMinimize } from './can-minimize.ts';
 import { counterexampleTitle, furtherViolations, withoutShape } from './describe-violation.ts';
 import { drawnOperations, proofIds } from './mentioned-operations.ts';
 import { operationNumber } from './operation-numbers.ts';
+import { raftAdviceParagraph } from './raft-advice.ts';
 import { raftParts } from './raft-steps.ts';
 import { isImported } from './run-facts.ts';
 import { textDiagram } from './text-diagram.ts';
@@ -47,6 +48,7 @@ export function verdictText(run: TestRun, directory?: string, isVerbose = false)
         ...incidentParts(run),
         ...remarkParts(run, { listsDetails: isVerbose || directory === undefined }),
       ].flatMap((part) => ['', ...plainLines([part])]),
+    () => raftAdviceParagraph(run),
     () => ['', ...factLines(run)],
     () => ['', ...nextLines(run, directory)],
   ]);

@@ -26,9 +26,8 @@ const keptNames = { preVote: preVoteNames, matchIndex: ['matchindex'], id: idNam
 export interface MappingHint {
   /** Such as `/vote { epoch, from }`. */
   readonly shapes: readonly string[];
-  readonly omittedShapes: number;
-  /** An ellipsis stands for each value that the user must fill in. Undefined if no shape has a case. */
-  readonly code: string | undefined;
+  /** Statements, in which an ellipsis stands for each value that the user must fill in. */
+  readonly cases: readonly string[];
 }
 
 export function mappingHint(examples: readonly UnreadExample[]): MappingHint {
@@ -41,18 +40,16 @@ export function mappingHint(examples: readonly UnreadExample[]): MappingHint {
   const cases = new Set(
     mapped.map((shape, i) => `if (${conditionOf(shape, mapped.slice(i + 1))}) return ${resultOf(shape)};`),
   );
-  return {
-    shapes: [...new Set(shown.map(describe))],
-    omittedShapes: all.length - shown.length,
-    code: cases.size === 0 ? undefined : `raftMessage(m, label) { ${[...cases].join(' ')} }`,
-  };
+  const rest = all.length > maxShapes ? [`and ${all.length - maxShapes} more`] : [];
+  return { shapes: [...new Set(shown.map(describe)), ...rest], cases: [...cases] };
 }
 
 function describe({ origin, type, members, hasUnreadEntries, mayHoldSnapshot }: Shape): string {
   const names = members.map(({ path }) => path.replaceAll('?.[', '[').replaceAll('?', '').replace(/^\./, ''));
   const words = [
     origin?.isResponse && `the response to${origin.method === '' ? ' a call' : ''}`,
-    origin?.method || (type && `type ${JSON.stringify(type.value)}`),
+    origin?.method || (typeof type?.value === 'string' && type.value),
+    typeof type?.value === 'number' && `type ${type.value}`,
     names.length === 0 ? '{}' : `{ ${names.join(', ')} }`,
     hasUnreadEntries && '(the terms of its entries)',
     mayHoldSnapshot && '(a part that may be a snapshot)',

@@ -104,7 +104,7 @@ it.each<[object, number, string[]]>([
 });
 
 it('does not call a vote request understood if its log has other names', () => {
-  const c = cluster();
+  const c = network();
   c.send('n2', 'n3', { type: 'RequestVote', term: 2, lastLogIndex: 1, lastTerm: 1 });
   expect(c.findings().unread).toBe(1);
 });

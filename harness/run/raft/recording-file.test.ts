@@ -55,6 +55,15 @@ test('so does one that ends at a gap, and says why', async () => {
   });
 });
 
+test('one with appends that were read in part keeps its doubts and its advice', async () => {
+  const recording = await readRaftRecording(`${kept}-unread-parts`);
+  expect(recording && checkRaft(recording)).toMatchObject({
+    breaches: [],
+    doubts: expect.arrayContaining([expect.objectContaining({ what: 'the commands of some entries' })]),
+    unreadExamples: [{ origin: { method: '/append' }, hasUnreadEntries: true, mayHoldSnapshot: true }],
+  });
+});
+
 test('a directory without a recording has none', async () => {
   expect(await readRaftRecording(import.meta.dirname)).toBeUndefined();
 });

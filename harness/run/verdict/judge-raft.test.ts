@@ -85,26 +85,29 @@ it.each<[string, Json, Json, string]>([
     'vote',
     { type: 'VoteReply', term: 1, yes: true, token: 'secret' },
     { term: 1, success: true },
-    '"VoteReply") return { term: m.term, voteGranted: … }',
+    'VoteReply { type, term, yes, token }',
   ],
   [
     'acknowledgment',
     { term: 1, voteGranted: true },
     { type: 'AppendReply', term: 1, ok: true },
-    '"AppendReply") return { term: m.term, success: … }',
+    'AppendReply { type, term, ok }',
   ],
-])('is unknown without an understood %s, and shows how to map one', (kind, vote, acknowledgment, code) => {
-  const c = network();
-  c.send('n1', 'n2', { term: 1, lastLogIndex: 0, lastLogTerm: 0 });
-  c.send('n2', 'n1', vote);
-  c.send('n1', 'n2', { term: 1, prevLogIndex: 0, entries: [{ term: 1 }], leaderCommit: 0 });
-  c.send('n2', 'n1', acknowledgment);
-  const { validity, summary } = judge(c.findings()).result;
-  expect(validity).toBe('unknown');
-  expect(summary).toContain(`no Raft ${kind} was understood`);
-  expect(summary).toContain(code);
-  expect(JSON.stringify(c.events)).not.toContain('secret');
-});
+])(
+  'is unknown without an understood %s, and names the unread message',
+  (kind, vote, acknowledgment, shape) => {
+    const c = network();
+    c.send('n1', 'n2', { term: 1, lastLogIndex: 0, lastLogTerm: 0 });
+    c.send('n2', 'n1', vote);
+    c.send('n1', 'n2', { term: 1, prevLogIndex: 0, entries: [{ term: 1 }], leaderCommit: 0 });
+    c.send('n2', 'n1', acknowledgment);
+    const { validity, summary } = judge(c.findings()).result;
+    expect(validity).toBe('unknown');
+    expect(summary).toContain(`no Raft ${kind} was understood`);
+    expect(summary).toContain(shape);
+    expect(JSON.stringify(c.events)).not.toContain('secret');
+  },
+);
 
 it('needs no vote for a leader that the others have joined', () => {
   const c = network();

@@ -35,9 +35,7 @@ export function unreadMessagesText(findings: RaftFindings, obstacle: Obstacle | 
 }
 
 function mappingAdvice({ unreadExamples = [] }: RaftFindings): string | undefined {
-  const { shapes, omittedShapes, code } = mappingHint(unreadExamples);
+  const { shapes } = mappingHint(unreadExamples);
   if (shapes.length === 0) return undefined;
-  const unread = `unread: ${shapes.join(', ')}${omittedShapes === 0 ? '' : `, and ${omittedShapes} more`}`;
-  if (code === undefined) return unread;
-  return `${unread}; add \`${code}\` to the adapter, and fill in each … (see docs/raft.md#messages-with-other-names), or return {} for a message that is not Raft's`;
+  return `map these with \`raftMessage\` in the adapter, as the run's report shows: ${shapes.join(', ')}`;
 }

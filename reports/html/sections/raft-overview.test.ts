@@ -82,3 +82,10 @@ it('calls a breach a warning only if the system is not held to the rules', () =>
   expect(render(findings)).toContain('only a warning');
   expect(render(findings, { ...run.plan, isKnownRaft: true })).not.toContain('only a warning');
 });
+
+it('shows how to map an unread message', () => {
+  const nodes = cluster();
+  nodes.send('n1', 'n2', { epoch: 1, at: 2 });
+  const markup = render(nodes.findings(), { ...run.plan, declaresRaft: true });
+  expect(markup).toContain('if (m.epoch != null &amp;&amp; m.at != null) return …;');
+});

@@ -7,6 +7,7 @@ import { type RaftRuleName, raftRuleNames, raftRules } from '../../../checkers/r
 import { isHeldToRaft } from '../../../harness/run/raft/raft-roles.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import type { ShadedSpan } from '../../model/fault-history.ts';
+import { raftAdviceLines } from '../../model/raft-advice.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';
 import { type Content, type Html, html, prose } from '../escape.ts';
@@ -28,10 +29,11 @@ export function raftOverview(view: RunView): Html | undefined {
   if (raftEvidence === undefined) return undefined;
   const { findings } = raftEvidence;
   const { overview, doubts } = findings;
+  const advice = raftAdviceLines(view.run).join('\n');
   return html`${figures(findings)}
 ${isHeldToRaft(plan) ? undefined : html`<p>The adapter does not declare <code>raft: true</code>, so a broken rule is only a warning.</p>`}
 ${doubts.map(({ what, why }) => html`<p>${prose(shortened(`Not checked: ${what}, since ${why}.`, 600))}</p>`)}
-${folded('Cases by rule', ruleTable(findings))}
+${advice === '' ? undefined : html`<pre>${advice}</pre>`}${folded('Cases by rule', ruleTable(findings))}
 ${overview.groups.length === 0 ? undefined : groupParts(overview, view.spans)}`;
 }
 

@@ -130,6 +130,7 @@ export function fromRaftpb(members: Members): JsonObject | undefined {
         lastIncludedTerm: metadata.number('term') ?? 0,
       };
     }
+    case undefined:
     default:
       return undefined;
   }
