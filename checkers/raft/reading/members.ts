@@ -206,9 +206,15 @@ export function integerOf(value: Json | undefined): number | undefined {
 }
 
 /** Whether it has nothing but zero values, as a field does that its sender has not set. */
-export function isBlank(value: Json | undefined, depth = maxNesting): boolean {
+export function isBlank(value: Json | undefined): boolean {
+  return isBlankWithin(value, maxNesting);
+}
+
+function isBlankWithin(value: Json | undefined, depth: number): boolean {
   if (!value) return true;
   return (
-    typeof value === 'object' && depth > 0 && Object.values(value).every((each) => isBlank(each, depth - 1))
+    typeof value === 'object' &&
+    depth > 0 &&
+    Object.values(value).every((each) => isBlankWithin(each, depth - 1))
   );
 }

@@ -4,7 +4,6 @@
 import type { Json } from '../../../checkers/json.ts';
 import { hasEntries, isUnread, type RaftEvent, type RaftMessage } from '../../../checkers/raft/events.ts';
 import { embeddedJson } from '../../../checkers/raft/reading/embedded-json.ts';
-import { unrelated } from './read-message.ts';
 
 /** A store may have another word for a term, or omit the term from a vote or an acknowledgment that it sends by itself. */
 const raftWords =
@@ -52,7 +51,7 @@ export class Methods {
             event.kind !== 'start' &&
             isUnread(event.message) &&
             others.has(event.message.origin?.method ?? '');
-          yield isOther ? { ...event, message: unrelated } : event;
+          yield isOther ? { ...event, message: { type: 'other', isUnrelated: true } } : event;
         }
       },
     };
