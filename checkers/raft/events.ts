@@ -8,12 +8,24 @@ export interface Position {
 }
 
 export interface RaftEntry {
+  /** 0 if it was not read. */
   readonly term: number;
-  /** Of its command. Absent if the entry has no member that is known to hold one. */
+  /** Of its command, as far as that was decoded. Absent if the entry has no member that is known to hold one. */
   readonly hash?: string;
+  /** Of the rest of its command. Different bytes may encode the same value. */
+  readonly bytesHash?: string;
   /** It may change the members of the cluster. */
   readonly isConfiguration?: true;
 }
+
+/** How a message traveled. An asterisk stands for each part of a path that may be the store's data. */
+export type Origin = {
+  /** The path, the RPC method or the type of the message, or of the request that it answers. */
+  readonly method: string;
+  /** What the adapter's `raftMessage` gets with it. */
+  readonly label: string;
+  readonly isResponse?: true;
+};
 
 interface Addressed {
   /** A request and its reply have the same one. */
@@ -22,6 +34,8 @@ interface Addressed {
   readonly group?: string;
   /** Its JSON without the values, if a member that matters was not found. */
   readonly outline?: string;
+  /** Set if it has an outline, and was read from the network. */
+  readonly origin?: Origin;
 }
 
 export interface VoteRequest extends Addressed {
@@ -52,6 +66,12 @@ export interface Append extends Addressed {
   /** It gives no previous index. Either that is zero, or the store has another name for it. */
   readonly omitsIndex?: true;
   readonly entries: readonly RaftEntry[];
+  /** The term of some entry was not found. */
+  readonly hasUnreadEntries?: true;
+  /** It also carries a snapshot up to this index. */
+  readonly snapshotIndex?: number;
+  /** It has an unread part with room for a snapshot. */
+  readonly mayHoldSnapshot?: true;
   readonly commit?: number;
 }
 
@@ -92,7 +112,7 @@ export interface OtherMessage extends Addressed {
   readonly mayHoldEntries?: true;
   /** It is known to be no vote, append or reply. */
   readonly isUnrelated?: true;
-  /** It has only a few words, so it is no snapshot either. */
+  /** It is no snapshot either. */
   readonly isTrivial?: true;
   readonly term?: number;
 }
@@ -188,7 +208,7 @@ export function entryText({ index, term }: Position): string {
   return term === 0 ? `entry ${index}` : `entry ${index} of term ${term}`;
 }
 
-/** Such as `ends with entry 7 of term 2`. */
-export function logEndText(last: Position): string {
-  return last.term === 0 && last.index <= 0 ? 'is empty' : `ends with ${entryText(last)}`;
+/** Such as `ends with entry 7 of term 2`. A candidate has stated both numbers, so a term of 0 is not a missing one. */
+export function logEndText({ index, term }: Position): string {
+  return term === 0 && index <= 0 ? 'is empty' : `ends with entry ${index} of term ${term}`;
 }

@@ -1,9 +1,13 @@
 // Recognizes the paper's messages in JSON: by its names in any letter case, and inside envelopes. What could be read in two ways is
 // not recognized.
 
-import { isJsonObject, type Json, parseJson } from '../../json.ts';
+import { isJsonObject, type Json } from '../../json.ts';
 import type { RaftMessage, RaftRequest } from '../events.ts';
+import { embeddedJson } from './embedded-json.ts';
+import { inlineSnapshot } from './inline-snapshot.ts';
 import { type Label, readLabel } from './labels.ts';
+import { fromRaftpb, isWholeRaftpb, type RaftpbEvidence } from './libraries/etcd.ts';
+import { fromHashicorp, hashicorpStruct } from './libraries/hashicorp.ts';
 import {
   groupNames,
   idNames,
@@ -15,7 +19,7 @@ import {
 } from './members.ts';
 import { progressNames, replyOf } from './replies.ts';
 import { requestOf } from './requests.ts';
-import { outlineOf, unreadMessage } from './unread.ts';
+import { isPartlyRead, outlineOf, trivialMessage, unreadMessage } from './unread.ts';
 
 export interface Wrapping {
   /** Text that came with the JSON and may name its type, such as the path of an HTTP request. */
@@ -24,6 +28,8 @@ export interface Wrapping {
   readonly request?: RaftRequest | undefined;
   /** What the node sent, if the JSON is the result of an adapter's mapping. */
   readonly original?: Json | undefined;
+  /** What the run's earlier messages have shown. */
+  readonly raftpb?: RaftpbEvidence | undefined;
 }
 
 /** A message is the innermost object with one of these members. */
@@ -53,7 +59,9 @@ export function recognize(value: Json, wrapping: Wrapping = {}): readonly RaftMe
 function lacksMember(message: RaftMessage): boolean {
   if (message.type === 'vote-reply') return message.granted === undefined;
   if (message.type === 'append-reply') return message.success === undefined;
-  return 'omitsIndex' in message || (message.type === 'append' && message.prev === undefined);
+  if (message.type === 'vote') return message.omitsIndex ?? message.last === undefined;
+  if (message.type !== 'append') return false;
+  return message.omitsIndex ?? (message.prev === undefined || isPartlyRead(message));
 }
 
 function search(
@@ -68,12 +76,29 @@ function search(
   if (Array.isArray(value)) return searchBatch(value as readonly Json[], outer, wrapping, depth + 1);
   if (!isJsonObject(value)) return [];
   const members = outer.with(value);
+  const ofLibrary = libraryMessageOf(members.withoutEnvelopes(), wrapping);
+  // Beside `Addr`, `ID` names the sender.
+  if (ofLibrary !== undefined)
+    return [Object.assign(ofLibrary, addressOf(members.hasOwn('addr') ? outer : members, wrapping.request))];
   // These requests carry the store's data, which may look like anything.
   const isCarrier = ['prevlogindex', 'lastincludedindex', 'entries'].some((name) => members.hasOwn(name));
   const inner = isCarrier ? [] : searchMembers(value, members, wrapping, depth + 1);
   if (inner.length > 0 || !isTelling(members)) return inner;
   const message = messageOf(members, wrapping);
   return message === undefined ? [] : [Object.assign(message, addressOf(members, wrapping.request))];
+}
+
+function libraryMessageOf(members: Members, { request, raftpb }: Wrapping): RaftMessage | undefined {
+  if (raftpb?.accepts(members) ?? isWholeRaftpb(members)) {
+    const json = fromRaftpb(members);
+    return json === undefined ? trivialMessage() : messageOf(new Members('').with(json), {});
+  }
+  const struct = hashicorpStruct(members, readLabel(members.label), request);
+  if (struct === undefined) return undefined;
+  // Only the first chunk of a streamed snapshot has a term.
+  if (!members.number('term')) return trivialMessage();
+  const label = struct.isReply ? `${struct.call} reply` : struct.call;
+  return messageOf(new Members(label).with(fromHashicorp(members, struct)), {});
 }
 
 function isTelling(members: Members): boolean {
@@ -112,12 +137,6 @@ function searchBatch(
   );
 }
 
-/** JSON in a string, or in base64, as Go encodes bytes. */
-function embeddedJson(text: string): Json | undefined {
-  if (text.startsWith('{"')) return parseJson(text);
-  return /^eyJ[A-Za-z\d+/]+={0,2}$/.test(text) && text.length % 4 === 0 ? parseJson(atob(text)) : undefined;
-}
-
 function addressOf(members: Members, request: RaftRequest | undefined): Pick<RaftMessage, 'id' | 'group'> {
   const id = members.firstScalar(idNames);
   const group = members.firstScalar(groupNames) ?? request?.group;
@@ -134,7 +153,9 @@ function messageOf(members: Members, wrapping: Wrapping): RaftMessage | undefine
   const term = members.number('term') ?? members.number('currentterm');
   const side = wrapping.request === undefined ? sideOf(members, label) : 'reply';
   if (side === 'reply') return replyOf(members, term, label, wrapping);
-  return side === undefined ? undefined : requestOf(members, term, label);
+  const request = side === undefined ? undefined : requestOf(members, term, label);
+  if (request?.type !== 'append') return request;
+  return Object.assign(request, inlineSnapshot(members, wrapping.original !== undefined));
 }
 
 function sideOf(members: Members, label: Label): 'request' | 'reply' | undefined {
