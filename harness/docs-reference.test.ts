@@ -42,7 +42,7 @@ it.each([
 });
 
 it('the list of systems has one row for each system', () => {
-  const rows = rowsOf(readSection('cluster/systems/README.md#expected-results').text).filter(
+  const rows = rowsOf(readSection('docs/systems.md#expected-results').text).filter(
     (name) => name !== '--system',
   );
   expect(rows.toSorted()).toEqual(systems.map(({ name }) => name).toSorted());

@@ -21,7 +21,8 @@ import { examplesOf } from './examples.fixture.ts';
 import { planTest } from './plan/plan-test.ts';
 import { excuses } from './run/verdict/excuses.ts';
 
-const pages = [...readPages(), ...readDetailPages()];
+const manual = readPages();
+const pages = [...manual, ...readDetailPages()];
 const readme = pages.find(({ path }) => path === 'README.md');
 
 describe('README.md', () => {
@@ -37,7 +38,7 @@ describe('README.md', () => {
 it('the index of the manual links to every page', () => {
   const index = pages.find(({ path }) => path === 'docs/README.md');
   const targets = (index === undefined ? [] : linksOf(index)).map((link) => join('docs', link));
-  const unlinked = pages.map(({ path }) => path).filter((path) => !targets.includes(path));
+  const unlinked = manual.map(({ path }) => path).filter((path) => !targets.includes(path));
   expect(unlinked).toEqual(['README.md', 'docs/README.md', 'cluster/built-in/server/API.md']);
 });
 
@@ -98,7 +99,7 @@ describe('the documents', () => {
   });
 
   it('name everything that there is to choose from', async () => {
-    const prose = pages.map((page) => page.prose).join('\n');
+    const prose = manual.map((page) => page.prose).join('\n');
     const names = namesByFlag(await printed(['list']));
     names.delete('--mutant');
     const missing = [...names].flatMap(([flag, known]) =>

@@ -38,11 +38,10 @@ export function readPages(): readonly Page[] {
   );
 }
 
-/** The READMEs beside the code that the manual's index links to. */
+/** The READMEs beside the code that the package includes. */
 export function readDetailPages(): readonly Page[] {
-  return linksOf(readPage('docs/README.md'))
-    .filter((link) => link.endsWith('/README.md'))
-    .map((link) => readPage(join('docs', link)));
+  const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { files: string[] };
+  return files.filter((path) => path.endsWith('/README.md')).map(readPage);
 }
 
 export function readPage(path: string): Page {
