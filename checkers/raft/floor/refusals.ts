@@ -83,7 +83,9 @@ export class Refusals {
       return { form: isExact ? 'exact' : 'harmless', missingIndex };
     }
     // A follower may not be able to look up an entry that it has compacted, or may ask for those after its snapshot.
-    if (missingIndex > minPrev || (minPrev < compacted && lastIndex === undefined)) return undefined;
+    const beginsLog = appends.some(({ prev, entries }) => !prev?.term && entries.length > 0);
+    const mayBeCompacted = (beginsLog ? 0 : minPrev) < compacted;
+    if (missingIndex > minPrev || (mayBeCompacted && lastIndex === undefined)) return undefined;
     if (later.length === 0) return { form: 'denial', missingIndex };
     if (later.some((prev) => this.#mayConflict(node, prev, floor, message.term))) return undefined;
     if (lastIndex !== undefined) return { form: 'hint', missingIndex };

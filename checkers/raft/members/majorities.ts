@@ -122,7 +122,8 @@ export class Majorities {
     committed: Position,
   ): void {
     if (mandate.term < this.#latestTerm) return;
-    if (this.#lastLogged === undefined || !isOlder(committed, this.#lastLogged)) this.#voters.settle(last);
+    if (this.#lastLogged === undefined || !isOlder(committed, this.#lastLogged))
+      this.#voters.settle({ term: mandate.term, index: last.index });
     for (const node of [mandate.leader, peer])
       if (this.#voters.addReplica(node, endOf(message))) this.#revise(mandate, true);
   }

@@ -20,12 +20,9 @@ export class Voters {
   readonly #removed = new Map<string, 'outside' | 'rejoined' | Position>();
   /** Those of the requested change that is in progress. */
   #targets: readonly string[] | undefined;
-  /** Once a change is committed, the end of the leader's log. Whoever has a later entry has been told of that commit. */
-  #settledAt: 'unchanged' | 'changing' | Position = 'unchanged';
-
-  get haveChanged(): boolean {
-    return this.#settledAt !== 'unchanged';
-  }
+  /** By term, its leader's last index when it knew every change to be committed. Whoever has a later entry of that term was told. */
+  readonly #settledAt = new Map<number, number>();
+  haveChanged = false;
 
   presumedIn(term: number): readonly string[] {
     return nodesIn(this.#presumed, term).filter((node) => !this.#targets?.includes(node));
@@ -41,7 +38,8 @@ export class Voters {
 
   /** Whether a node whose log ends with `last` has certainly applied every change. */
   isCurrent(last: Position | undefined): boolean {
-    return this.#settledAt === 'unchanged' || isAfter(last, this.#settledAt);
+    if (!this.haveChanged) return true;
+    return last !== undefined && last.index > (this.#settledAt.get(last.term) ?? Infinity);
   }
 
   /** `last` is the end of the candidate's log, if the message gives it. */
@@ -63,15 +61,19 @@ export class Voters {
 
   beginOwnChange(): void {
     this.#undisturbed.clear();
-    this.#confirmed.clear();
-    this.#settledAt = 'changing';
+    this.#beginChange();
   }
 
   beginRequestedChange(targets: readonly string[]): void {
     for (const [node, term] of this.#confirmed) include(this.#undisturbed, node, term);
-    this.#confirmed.clear();
-    this.#settledAt = 'changing';
+    this.#beginChange();
     this.#targets = targets;
+  }
+
+  #beginChange(): void {
+    this.haveChanged = true;
+    this.#confirmed.clear();
+    this.#settledAt.clear();
   }
 
   endRequestedChange({ members, rejoined }: ChangeEnd): void {
@@ -85,11 +87,11 @@ export class Voters {
     this.#targets = undefined;
   }
 
-  /** The latest leader, whose log ends with `last`, has committed every change that the store made by itself. */
+  /** The leader of this term, whose log ends at this index, has committed every change that the store made by itself. */
   settle(last: Position): void {
-    if (this.#settledAt !== 'changing') return;
+    if (this.#settledAt.has(last.term)) return;
     for (const [node, removal] of this.#removed) if (removal === 'rejoined') this.#removed.set(node, last);
-    if (this.#targets === undefined) this.#settledAt = last;
+    if (this.#targets === undefined) this.#settledAt.set(last.term, last.index);
   }
 }
 
