@@ -17,7 +17,7 @@ test.each([
     data: '/data',
     listen: ports,
     advertise: ports,
-    nodes: [],
+    allNodes: [],
     settings: { snapshotEntries: 7 },
     run,
   } as unknown as StoreNode;

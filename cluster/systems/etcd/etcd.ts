@@ -30,6 +30,8 @@ export function etcd({
 }: EtcdOptions = {}): Store {
   /** The output of `etcd --version` on each node. */
   const versions = new Map<string, string>();
+  /** The names of the members when each node was last added. It refuses to start with any others. */
+  const membersAtJoin = new Map<string, readonly string[]>();
   const lock = lockCalls(expires);
   const txn = transactionCall(comparesReads);
   const objects = {
@@ -53,7 +55,7 @@ export function etcd({
       // A missing binary is reported by the start.
       versions.set(name, await run(['etcd', '--version']).catch(() => ''));
     },
-    start: ({ name, data, listen, advertise, nodes, settings }) => [
+    start: ({ name, data, listen, advertise, allNodes, rejoins, settings }) => [
       // Makes a member that was away catch up from a snapshot.
       `${catchUpVariable(versions.get(name))}=${settings['snapshotEntries']}`,
       'etcd',
@@ -63,17 +65,23 @@ export function etcd({
       `--advertise-client-urls=http://${advertise.client}`,
       `--listen-peer-urls=http://${listen.peer}`,
       `--initial-advertise-peer-urls=http://${advertise.peer}`,
-      `--initial-cluster=${nodes.map((node) => `${node.name}=http://${node.peer}`).join(',')}`,
+      `--initial-cluster=${initialCluster(allNodes, rejoins ? membersAtJoin.get(name) : undefined)}`,
+      ...(rejoins ? ['--initial-cluster-state=existing'] : []),
+      // Otherwise etcd refuses membership changes during a fault, and for five seconds after it.
+      '--strict-reconfig-check=false',
       `--snapshot-count=${settings['snapshotEntries']}`,
       '--logger=zap',
       '--log-outputs=stderr',
     ],
     isComplete: async ({ url }, signal) => (await fetch(`${url}/health`, { signal })).ok,
-    async leads({ url }, signal) {
-      const { leader, header } = await ask(url, 'maintenance/status', {}, signal);
-      return leader === header.member_id;
-    },
+    leads: async ({ url }, signal) => (await raftStatus(url, signal)).raftState === 'StateLeader',
     status,
+    members: voterNames,
+    leave: removeMember,
+    async rejoin(node, signal) {
+      membersAtJoin.set(node.name, await addLearner(node, signal));
+    },
+    finishRejoin: promoteLearner,
     objects: Object.fromEntries(Object.entries(objects).filter(([object]) => used?.includes(object) ?? true)),
     // With these words etcd refuses a request before it proposes it.
     definite: ['ECONNREFUSED', 'is too large', 'too many', 'duplicate key', 'not supported for learner'],
@@ -89,10 +97,23 @@ function catchUpVariable(version = ''): string {
   return isBefore36 ? 'ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES' : 'ETCD_SNAPSHOT_CATCHUP_ENTRIES';
 }
 
+function initialCluster(nodes: StoreNode['allNodes'], members: readonly string[] | undefined): string {
+  return nodes
+    .filter(({ name }) => members?.includes(name) ?? true)
+    .map(({ name, peer }) => `${name}=http://${peer}`)
+    .join(',');
+}
+
 /**
- * The maintenance API has the term of the last applied entry, not the current one, so Raft's state comes from the debug variables. The hash
- * covers the number of keys and the latest ones, because the gateway of 3.4 cannot hash a revision.
+ * From the debug variables. The maintenance API has the term of the last applied entry, not the current one, and its status request
+ * crashes a member that has just been removed.
  */
+async function raftStatus(url: string, signal: AbortSignal): Promise<RaftStatus> {
+  const variables = await (await fetch(`${url}/debug/vars`, { signal })).text();
+  return JSON.parse(/^"raft\.status": (\{.*\}),?$/m.exec(variables)?.[1] ?? '{}') as RaftStatus;
+}
+
+/** The hash covers the number of keys and the latest ones, because the gateway of 3.4 cannot hash a revision. */
 async function status({ url }: StoreNode, signal: AbortSignal): Promise<StoreStatus> {
   const latest = {
     key: base64('\0'),
@@ -101,11 +122,10 @@ async function status({ url }: StoreNode, signal: AbortSignal): Promise<StoreSta
     sort_order: 'DESCEND',
     limit: 20,
   };
-  const [variables, { header, count, kvs }] = await Promise.all([
-    fetch(`${url}/debug/vars`, { signal }).then((reply) => reply.text()),
+  const [raft, { header, count, kvs }] = await Promise.all([
+    raftStatus(url, signal),
     ask(url, 'kv/range', { ...latest, serializable: true }, signal),
   ]);
-  const raft = JSON.parse(/^"raft\.status": (\{.*\}),?$/m.exec(variables)?.[1] ?? '{}') as RaftStatus;
   return {
     term: raft.term,
     role: raft.raftState?.replace('State', ''),
@@ -117,6 +137,76 @@ async function status({ url }: StoreNode, signal: AbortSignal): Promise<StoreSta
       .slice(0, 12),
     hashAt: header.revision,
   };
+}
+
+/** A leader drops a membership change while another is pending, and the request would then wait forever. */
+const deadline = { 'Grpc-Timeout': '2S' };
+
+async function voterNames(node: StoreNode, signal: AbortSignal): Promise<string[]> {
+  const members = await listMembers(node.url, signal);
+  return members.filter(({ isLearner }) => !isLearner).map((member) => nameOf(member, node));
+}
+
+async function removeMember(node: StoreNode, signal: AbortSignal): Promise<void> {
+  const { url, member } = await findMember(node, signal);
+  await ask(url, 'cluster/member/remove', { ID: member.ID }, signal, deadline);
+}
+
+/** Returns the names of all members. A learner does not count toward the quorum, and etcd admits one at a time. */
+async function addLearner(node: StoreNode, signal: AbortSignal): Promise<string[]> {
+  const url = await currentPeer(node, signal);
+  const learner = { peerURLs: [`http://${node.advertise.peer}`], isLearner: true };
+  const { members = [] } = await ask(url, 'cluster/member/add', learner, signal, deadline);
+  // The new process exits if the peer that it asks for the members has not applied the change.
+  await Promise.allSettled(otherUrls(node).map((other) => awaitCurrent(other, signal)));
+  signal.throwIfAborted();
+  return members.map((member) => nameOf(member, node));
+}
+
+/** etcd refuses until the learner has caught up. */
+async function promoteLearner(node: StoreNode, signal: AbortSignal): Promise<void> {
+  const { url, member } = await findMember(node, signal);
+  if (member.isLearner) await ask(url, 'cluster/member/promote', { ID: member.ID }, signal, deadline);
+}
+
+/** The node's entry in the list of the first peer that has one, and that peer's URL. */
+async function findMember(node: StoreNode, signal: AbortSignal): Promise<{ url: string; member: Member }> {
+  let cause: unknown;
+  for (const { client } of node.peers) {
+    const { url } = node.reach(client);
+    try {
+      const member = (await listMembers(url, signal)).find((each) => nameOf(each, node) === node.name);
+      if (member !== undefined) return { url, member };
+    } catch (error) {
+      cause = error;
+    }
+  }
+  throw new Error(`no peer lists ${node.name} as a member`, { cause });
+}
+
+/** The URL of a peer that reaches a quorum. */
+function currentPeer(node: StoreNode, signal: AbortSignal): Promise<string> {
+  return Promise.any(otherUrls(node).map((url) => awaitCurrent(url, signal).then(() => url)));
+}
+
+/** A linearizable read returns once the member has applied all committed entries. */
+async function awaitCurrent(url: string, signal: AbortSignal): Promise<void> {
+  await ask(url, 'kv/range', { key: base64('\0') }, signal, deadline);
+}
+
+/** Unlike `peers`, this includes a node that is joining at the same time. */
+function otherUrls({ name, allNodes, reach }: StoreNode): string[] {
+  return allNodes.filter((other) => other.name !== name).map(({ client }) => reach(client).url);
+}
+
+/** The member's own list, which may be outdated. */
+async function listMembers(url: string, signal: AbortSignal): Promise<readonly Member[]> {
+  return (await ask(url, 'cluster/member/list', {}, signal)).members ?? [];
+}
+
+/** A member has no name until it has started. */
+function nameOf({ ID, name, peerURLs }: Member, node: StoreNode): string {
+  return name ?? node.allNodes.find(({ peer }) => peerURLs.includes(`http://${peer}`))?.name ?? ID;
 }
 
 const registerCalls = (serializable: boolean) => ({
@@ -315,6 +405,13 @@ interface RaftStatus {
   readonly applied?: number;
 }
 
+interface Member {
+  readonly ID: string;
+  readonly name?: string;
+  readonly peerURLs: readonly string[];
+  readonly isLearner?: boolean;
+}
+
 interface Entry {
   readonly key: string;
   readonly value: string;
@@ -322,8 +419,8 @@ interface Entry {
 }
 
 interface Reply {
-  readonly header: { readonly revision: string; readonly member_id: string };
-  readonly leader?: string;
+  readonly header: { readonly revision: string };
+  readonly members?: readonly Member[];
   readonly count?: string;
   readonly ID?: string;
   readonly kvs?: readonly Entry[];
@@ -342,8 +439,19 @@ function transact(
   return ask(url, 'kv/txn', { compare, success }, signal);
 }
 
-async function ask(url: string, path: string, body: object, signal: AbortSignal): Promise<Reply> {
-  const reply = await fetch(`${url}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), signal });
+async function ask(
+  url: string,
+  path: string,
+  body: object,
+  signal: AbortSignal,
+  headers: Record<string, string> = {},
+): Promise<Reply> {
+  const reply = await fetch(`${url}/v3/${path}`, {
+    method: 'POST',
+    headers,
+    body: JSON.stringify(body),
+    signal,
+  });
   if (!reply.ok) throw new Error(`HTTP ${reply.status}: ${await reply.text()}`);
   return (await reply.json()) as Reply;
 }
