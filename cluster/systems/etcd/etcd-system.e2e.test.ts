@@ -108,6 +108,18 @@ describe.runIf(isHere)('three etcd members', () => {
     expect(await invoke(0, 'register', { f: 'read', key: 'large' })).toEqual({ type: 'ok' });
   });
 
+  test('remove a member, and add it back empty as a voter', async () => {
+    const { administration } = system;
+    const voters = async () => (await administration?.voters?.(nodes, within(timeoutMs)))?.toSorted();
+    expect(await invoke(0, 'register', { f: 'write', key: 'moved', value: 3 })).toEqual({ type: 'ok' });
+    await administration?.remove?.(at(2), nodes, within(timeoutMs));
+    expect(await voters()).toEqual(['n1', 'n2']);
+    await at(2).signal('SIGKILL');
+    await administration?.join?.(at(2), nodes, within(timeoutMs));
+    expect(await voters()).toEqual(['n1', 'n2', 'n3']);
+    expect(await invoke(2, 'register', { f: 'read', key: 'moved' })).toEqual({ type: 'ok', value: 3 });
+  }, 120_000);
+
   test('keep acknowledged writes, and answer only serializable reads without a majority', async () => {
     expect(await invoke(1, 'register', { f: 'write', key: 'kept', value: 7 })).toEqual({ type: 'ok' });
     await Promise.all(nodes.map((node) => node.signal('SIGKILL')));

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { StoreNode } from '../../adapter/adapter.ts';
 import { etcd } from './etcd.ts';
 
@@ -24,4 +24,18 @@ test.each([
   const store = etcd({ snapshotCount: 7 });
   await store.setUp?.(node, new AbortController().signal);
   expect((store.start(node) as readonly string[]).filter((word) => /catchup/i.test(word))).toEqual([setting]);
+});
+
+test('a leaving member is not asked for its keys, and has no status once Raft has stopped', async () => {
+  const raft = { id: 'a1', term: 4 };
+  using fetched = vi.spyOn(globalThis, 'fetch');
+  fetched.mockImplementation(async () => new Response(`"raft.status": ${JSON.stringify(raft)}`));
+  const node = { name: 'n1', url: 'http://localhost:1', peers: [] } as never;
+  const { signal } = new AbortController();
+  const store = etcd();
+  await expect(store.leave?.(node, signal)).rejects.toThrow('no peer lists n1');
+  expect(await store.status?.(node, signal)).toEqual({ term: 4 });
+  expect(fetched).toHaveBeenCalledOnce();
+  raft.id = '0';
+  await expect(store.status?.(node, signal)).rejects.toThrow('Raft has stopped');
 });

@@ -32,6 +32,8 @@ export function etcd({
   const versions = new Map<string, string>();
   /** The names of the members when each node was last added. It refuses to start with any others. */
   const membersAtJoin = new Map<string, readonly string[]>();
+  /** The nodes that may have been removed. These close their database before their port, so reading it for a hash can crash them. */
+  const leaving = new Set<string>();
   const lock = lockCalls(expires);
   const txn = transactionCall(comparesReads);
   const objects = {
@@ -52,6 +54,7 @@ export function etcd({
     neverLogged: [/^panic: (?!failed to save snapshot)|"level":"panic"(?!.*no space left on device)/],
     settings: { snapshotEntries: [snapshotCount, 10, 10_000] },
     async setUp({ name, run }) {
+      leaving.delete(name);
       // A missing binary is reported by the start.
       versions.set(name, await run(['etcd', '--version']).catch(() => ''));
     },
@@ -75,11 +78,16 @@ export function etcd({
     ],
     isComplete: async ({ url }, signal) => (await fetch(`${url}/health`, { signal })).ok,
     leads: async ({ url }, signal) => (await raftStatus(url, signal)).raftState === 'StateLeader',
-    status,
+    status: ({ name, url }, signal) => status(url, !leaving.has(name), signal),
     members: voterNames,
-    leave: removeMember,
+    leave(node, signal) {
+      leaving.add(node.name);
+      return removeMember(node, signal);
+    },
     async rejoin(node, signal) {
-      membersAtJoin.set(node.name, await addLearner(node, signal));
+      const members = await addLearner(node, signal);
+      membersAtJoin.set(node.name, members);
+      for (const name of members) leaving.delete(name);
     },
     finishRejoin: promoteLearner,
     objects: Object.fromEntries(Object.entries(objects).filter(([object]) => used?.includes(object) ?? true)),
@@ -113,8 +121,21 @@ async function raftStatus(url: string, signal: AbortSignal): Promise<RaftStatus>
   return JSON.parse(/^"raft\.status": (\{.*\}),?$/m.exec(variables)?.[1] ?? '{}') as RaftStatus;
 }
 
-/** The hash covers the number of keys and the latest ones, because the gateway of 3.4 cannot hash a revision. */
-async function status({ url }: StoreNode, signal: AbortSignal): Promise<StoreStatus> {
+async function status(url: string, hasHash: boolean, signal: AbortSignal): Promise<StoreStatus> {
+  const [raft, hash] = await Promise.all([raftStatus(url, signal), hasHash && hashState(url, signal)]);
+  // Until a removed member exits, it reports zeros.
+  if (raft.id === '0') throw new Error('Raft has stopped');
+  return {
+    term: raft.term,
+    role: raft.raftState?.replace('State', ''),
+    commitIndex: raft.commit,
+    appliedIndex: raft.applied,
+    ...hash,
+  };
+}
+
+/** Covers the number of keys and the latest ones, because the gateway of 3.4 cannot hash a revision. */
+async function hashState(url: string, signal: AbortSignal): Promise<StoreStatus> {
   const latest = {
     key: base64('\0'),
     range_end: base64('\0'),
@@ -122,21 +143,9 @@ async function status({ url }: StoreNode, signal: AbortSignal): Promise<StoreSta
     sort_order: 'DESCEND',
     limit: 20,
   };
-  const [raft, { header, count, kvs }] = await Promise.all([
-    raftStatus(url, signal),
-    ask(url, 'kv/range', { ...latest, serializable: true }, signal),
-  ]);
-  return {
-    term: raft.term,
-    role: raft.raftState?.replace('State', ''),
-    commitIndex: raft.commit,
-    appliedIndex: raft.applied,
-    hash: createHash('sha256')
-      .update(JSON.stringify([count, kvs]))
-      .digest('hex')
-      .slice(0, 12),
-    hashAt: header.revision,
-  };
+  const { header, count, kvs } = await ask(url, 'kv/range', { ...latest, serializable: true }, signal);
+  const hash = createHash('sha256').update(JSON.stringify([count, kvs]));
+  return { hash: hash.digest('hex').slice(0, 12), hashAt: header.revision };
 }
 
 /** A leader drops a membership change while another is pending, and the request would then wait forever. */
@@ -399,6 +408,7 @@ interface WatchReply {
 }
 
 interface RaftStatus {
+  readonly id?: string;
   readonly term?: number;
   readonly raftState?: string;
   readonly commit?: number;
