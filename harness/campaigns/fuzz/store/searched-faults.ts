@@ -9,6 +9,7 @@ import { entryNamed } from '../../../core/unknown-name.ts';
 import { environments } from '../../../plan/environments.ts';
 import { versionPairs } from '../../../plan/faults/version-pair.ts';
 import { everyPair } from '../../../run/nemesis/fault-targets.ts';
+import { minVoters } from '../../../run/nemesis/membership/roster.ts';
 import {
   faultNames,
   faultNeeds,
@@ -104,6 +105,7 @@ function supportedFaults(system: System, options: SearchOptions, nodes: number):
     (fault) =>
       faultTraits(fault).storeOwes !== 'nothing' &&
       minNodesOf(fault) <= nodes &&
+      (fault !== 'membership' || nodes > minVoters) &&
       whyUnsupported(fault, system) === undefined &&
       faultNeeds(fault).every((need) => environment.never?.(need, system.software) === undefined),
   );

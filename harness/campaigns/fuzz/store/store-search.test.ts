@@ -26,6 +26,11 @@ it('--except removes faults from the default ones', async () => {
   );
 });
 
+it('changes the members only if the cluster can spare one', async () => {
+  expect(await faultsWith({})).toContain('membership');
+  expect(await faultsWith({ nodes: 2 })).not.toContain('membership');
+});
+
 it('--nemesis selects a fault that the configuration leaves out', async () => {
   expect(await faultsWith({ except: ['kill'], nemesis: ['kill'] })).toEqual(['kill']);
 });
