@@ -21,16 +21,16 @@ import type { TableLayout } from '../table/table-layout.ts';
 import { porcupineOperation } from './porcupine-operation.ts';
 import type { RecordForm } from './record-form.ts';
 
-/** Whether the fields include the start and the end of an operation. */
-export function hasCallTimes(fields: Fields): boolean {
+/** How many of an operation's two times, its start and its end, the fields include. */
+export function countCallTimes(fields: Fields): number {
   const names = [...fields.keys()];
   const { start, end } = columnsOf(names);
-  return [start, end].every((column) => {
+  return [start, end].filter((column) => {
     const time = column === undefined ? undefined : fields.get(names[column.at] ?? '');
     return (
       time === null || typeof time === 'number' || typeof time === 'string' || digitsOf(time) !== undefined
     );
-  });
+  }).length;
 }
 
 export class CallRecords implements RecordForm {

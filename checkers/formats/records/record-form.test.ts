@@ -61,6 +61,27 @@ describe('an object for each operation', () => {
     ]);
   });
 
+  it.each([{ type: 'info' }, {}])('may begin with calls that have no end, and %j', (outcome) => {
+    const open = [2, 3].map((process) => ({ process, f: 'write', value: 7, start_ms: process, ...outcome }));
+    const ended = records(names[0]!).map((record) => ({ ...record, ...(outcome.type && { type: 'ok' }) }));
+    const expected = ops(parseHistory(JSON.stringify([...ended, ...open]), 'h'));
+    expect(expected).toContainEqual([2, 'invoke', 'write', 7, 2e6]);
+    const lines = [...open, ...ended].map((record) => JSON.stringify(record));
+    const edn = lines.join('\n').replaceAll(/"(\w+)":/g, ':$1 ');
+    for (const text of [lines.join('\n'), `[${lines.join(',')}]`, edn])
+      expect(ops(parseHistory(text, 'h'))).toEqual(expected);
+  });
+
+  it('is not assumed for events whose first has a start', () => {
+    const lines = [
+      { process: 'nemesis', type: 'info', f: 'kill', start: 1 },
+      { process: 0, type: 'invoke', f: 'write', value: 1 },
+      { process: 0, type: 'ok', f: 'write', value: 1 },
+    ].map((record) => `${JSON.stringify(record)}\n`);
+    const { history } = parseHistory(lines.join(''), 'h');
+    expect([...history].map(({ type }) => type)).toEqual(['info', 'invoke', 'ok']);
+  });
+
   it('is refused if the end of the file is missing, because calls may be in any order', () => {
     const [first, second] = records(names[0]!).map((record) => JSON.stringify(record));
     expect(() => parseHistory(`${first}\n${second?.slice(0, 20)}`, 'h')).toThrow(

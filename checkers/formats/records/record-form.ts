@@ -1,12 +1,12 @@
-// Detects whether a history's records are typed events or, as in some other tools, whole operations. The first client
-// record decides.
+// Detects whether a history's records are typed events or, as in some other tools, whole operations. The first
+// unambiguous record decides.
 
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { bare } from '../../json-errors.ts';
 import { isTransaction } from '../../transactions/micro-operation.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';
-import { CallRecords, hasCallTimes } from './call-records.ts';
+import { CallRecords, countCallTimes } from './call-records.ts';
 import { mapAdvice } from './map-records.ts';
 import { TransactionRecords } from './transaction-records.ts';
 
@@ -19,13 +19,27 @@ export interface RecordForm {
 /** Undefined for events with a type and a function. Throws a FormatError if the file is not a history. */
 export function formOf(fields: Fields): RecordForm | undefined {
   const type = fields.get('type') ?? null;
-  const isInvocation = typeof type === 'string' && /^:?invoke$/i.test(type);
-  if (!isInvocation && hasCallTimes(fields)) return new CallRecords();
+  const isInvocation = invokes(fields);
+  if (isWholeCall(fields)) return new CallRecords();
   if (type === null) throw notAnEventError([...fields.keys()]);
   const isUnnamed = (fields.get('f') ?? null) === null;
   if (isTransaction(fields.get('value')) && (isUnnamed || !isInvocation))
     return new TransactionRecords(isInvocation);
   return undefined;
+}
+
+export function isWholeCall(fields: Fields): boolean {
+  return !invokes(fields) && countCallTimes(fields) === 2;
+}
+
+/** A record with only one of the two times may be a call that never returned, or an event with a field of that name. */
+export function isAmbiguousRecord(fields: Fields): boolean {
+  return !invokes(fields) && countCallTimes(fields) === 1;
+}
+
+function invokes(fields: Fields): boolean {
+  const type = fields.get('type');
+  return typeof type === 'string' && /^:?invoke$/i.test(type);
 }
 
 function notAnEventError(names: readonly string[]): FormatError {

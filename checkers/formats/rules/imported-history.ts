@@ -14,7 +14,7 @@ import type { Json } from '../../json.ts';
 import { bare, quoted } from '../../json-errors.ts';
 import { OperationPlaces } from '../readers/operation-places.ts';
 import type { Mapping } from '../records/map-records.ts';
-import { formOf, type RecordForm } from '../records/record-form.ts';
+import { formOf, isAmbiguousRecord, isWholeCall, type RecordForm } from '../records/record-form.ts';
 import type { FormatName } from '../registry.ts';
 import { Timestamps } from '../table/timestamps.ts';
 import { type Fields, type ImportedOperation, importOperation, marks } from './imported-operation.ts';
@@ -43,8 +43,10 @@ export class ImportedHistory {
   #indexOffset = 0;
   #isRenumbered = false;
   #truncated: LoadedHistory['truncated'];
-  /** Undefined before the first record; null if records are events. */
+  /** Undefined until a record decides it; null if records are events. */
   #form: RecordForm | null | undefined;
+  /** The first records, while they leave the form open. */
+  readonly #held: { readonly fields: Fields; readonly place: Place }[] = [];
   /** Whether only per-process order is known, and not real-time order. Set before the first op. */
   hasSessionsOnly = false;
   #hasSessionsMark = false;
@@ -64,6 +66,22 @@ export class ImportedHistory {
 
   /** Like {@link add}, for a record that needs no mapping. */
   addRecord(fields: Fields, place: Place): void {
+    if (this.#form === undefined && this.builder.length === 0) {
+      if (isAmbiguousRecord(fields)) {
+        this.#held.push({ fields, place });
+        return;
+      }
+      if (isWholeCall(fields)) this.#form = formOf(fields);
+      this.#addHeld();
+    }
+    this.#addInForm(fields, place);
+  }
+
+  #addHeld(): void {
+    for (const { fields, place } of this.#held.splice(0)) this.#addInForm(fields, place);
+  }
+
+  #addInForm(fields: Fields, place: Place): void {
     try {
       if (this.#form === undefined) this.#form = (this.builder.length === 0 && formOf(fields)) || null;
     } catch (error) {
@@ -121,7 +139,7 @@ export class ImportedHistory {
     const { builder } = this;
     const before = builder.lastTime;
     const offset = index === -1 ? this.#indexOffset - 1 : index - builder.length;
-    if (this.mapping !== undefined) return false;
+    if (this.mapping !== undefined || this.#held.length > 0) return false;
     if (this.#form || (index !== -1 && builder.length > 0 && offset < this.#indexOffset)) return false;
     const now = time < before ? before : time;
     const brokenRule = builder.appendNumbers(type, process, now, f, key, node, value, error, found);
@@ -154,6 +172,7 @@ export class ImportedHistory {
    * the file.
    */
   cutOff(place: Place, endLine: number, text = ''): void {
+    this.#addHeld();
     this.startAt(place);
     if (this.builder.length === 0 || endLine - place.line > this.#places.maxLines) {
       throw this.error('unexpected end of input; the item that starts here is incomplete', place);
@@ -163,6 +182,7 @@ export class ImportedHistory {
 
   /** Throws a HistoryFileError. */
   end(format: FormatName): LoadedHistory {
+    this.#addHeld();
     const form = this.#form;
     // From here on, the form adds plain events.
     this.#form = null;
