@@ -288,19 +288,24 @@ describe("the nodes of a user's store", () => {
     );
   });
 
-  it('keep a connection for three definite errors in a row, if asked to', async () => {
+  it.each(['register', 'actions'])('keep a connection for three definite errors of %s', async (object) => {
     const [node] = cluster(['n1']).nodes as [Node];
-    const store: Store = {
+    const write = () => Promise.reject(new Error('BUSY'));
+    const store = {
       ...small,
-      connect: (at) => at,
-      write: () => Promise.reject(new Error('BUSY')),
+      connect: (at: StoreNode) => at,
+      write,
+      actions: { write, read: () => {} },
       definite: ['BUSY'],
     };
     const { signal } = new AbortController();
     const callsUntilClosed = async (open: System['openClient'] | undefined, calls: readonly string[]) => {
-      const client = await open?.(node, signal);
+      const client = await open?.(node, signal, object);
       for (const [i, f] of calls.entries()) {
-        await client?.invoke({ f, key: 'absent', ...(f === 'write' && { value: 1 }) }, signal);
+        await client?.invoke(
+          { f, key: 'absent', value: object === 'actions' ? { id: i, seed: i } : 1 },
+          signal,
+        );
         if (client?.isSpent) return i + 1;
       }
       return undefined;

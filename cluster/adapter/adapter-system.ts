@@ -168,16 +168,18 @@ function withActions<Connection>(
   const adapterSteps = { steps, ...declared };
   if (steps.length === 0) return { ...system, adapterSteps };
   const opener =
-    (other: RoleSystem['openClient']): RoleSystem['openClient'] =>
+    (other: RoleSystem['openClient'], keepsConnection: boolean): RoleSystem['openClient'] =>
     (node, signal, object) =>
-      object === actions ? openActionClient(parts, node, signal) : other(node, signal, object);
+      object === actions
+        ? openActionClient(parts, node, signal, keepsConnection)
+        : other(node, signal, object);
   return {
     ...system,
     adapterSteps,
     listsOutage: (text) => isListedInLog(text, (parts.adapter as ErrorLists).outageErrors),
     objects: { ...system.objects, [actions]: steps.map(({ name }) => name) },
-    openClient: opener(system.openClient.bind(system)),
-    ...(system.openKeptClient && { openKeptClient: opener(system.openKeptClient) }),
+    openClient: opener(system.openClient.bind(system), false),
+    ...(system.openKeptClient && { openKeptClient: opener(system.openKeptClient, true) }),
   };
 }
 

@@ -29,6 +29,7 @@ import {
   valueOfReply,
 } from '../clients/call-results.ts';
 import { withFreshSignal } from '../clients/fresh-signal.ts';
+import { KeptConnection } from '../clients/kept-connection.ts';
 import type { Placement } from '../startup/placement.ts';
 import type { StoreCluster } from '../startup/store-cluster.ts';
 import { type DeclaredStep, declaredSteps } from './declared-steps.ts';
@@ -58,6 +59,7 @@ export async function openActionClient<Connection>(
   { adapter, cluster, placement, directory }: ActionSystem<Connection>,
   node: Node,
   opening: AbortSignal,
+  keepsConnection = false,
 ): Promise<Client> {
   const time = node.time ?? realTime;
   const steps = new Map(declaredSteps(adapter).map((declared) => [declared.step.name, declared]));
@@ -71,6 +73,7 @@ export async function openActionClient<Connection>(
   const required = cluster.isAdopted ? undefined : requiredPrograms([...steps.values()]);
   const programs = programRunners.get(firstNode) ?? new ProgramRunner(required, directory, time);
   programRunners.set(firstNode, programs);
+  const kept = keepsConnection ? new KeptConnection() : undefined;
   let isSpent = false;
 
   async function run(
@@ -106,10 +109,11 @@ export async function openActionClient<Connection>(
     try {
       const result = await withFreshSignal(signal, (fresh) => run(declared, value as StepInput, fresh));
       outcome = Object.keys(result).length === 0 ? { type: 'ok' } : { type: 'ok', value: result };
+      kept?.noteSuccess();
     } catch (error) {
-      // Even a failed assertion may have left a transaction open.
-      isSpent = !(error instanceof RefusedError);
       outcome = outcomeOfError(error, declared.step, adapter, signal.aborted);
+      // Even a failed assertion may have left a transaction open.
+      isSpent = !(kept?.survives(error, outcome.type === 'fail') || error instanceof RefusedError);
     }
     const result = (outcome.type === 'ok' ? (outcome.value ?? {}) : {}) as StepResult;
     end(signal.aborted ? result.failure : undefined);

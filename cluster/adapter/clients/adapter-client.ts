@@ -31,6 +31,7 @@ import { CallSignals } from './call-signals.ts';
 import { ClientProcess } from './client-process.ts';
 import type { StoreOutcome } from './follow-leader.ts';
 import { withFreshSignal } from './fresh-signal.ts';
+import { isSystemError, KeptConnection } from './kept-connection.ts';
 import { kvOutcome, kvReads } from './kv-functions.ts';
 import { deleteOf, deleteOutcome } from './register-delete.ts';
 import { callsOf } from './store-calls.ts';
@@ -41,12 +42,6 @@ const afterFailureMs = 100;
 
 /** Longer than a container's port proxy needs to notice that nothing is listening behind it. */
 const openForMs = 30;
-
-/** Such as ECONNREFUSED: the node has not answered. */
-const systemError = /\bE[A-Z]{4,}\b/;
-
-/** A kept connection is replaced after this many definite errors in a row, since it may be closed, or lead to the wrong node. */
-const maxKeptErrors = 3;
 
 /** Throws if the node cannot be reached. Nothing was sent then. */
 export async function openStoreClient<Connection>(
@@ -65,7 +60,7 @@ export async function openStoreClient<Connection>(
   const written = registerKinds(store);
   const signals = new CallSignals();
   let isSpent = false;
-  let errorsInARow = 0;
+  const kept = keepsConnection ? new KeptConnection() : undefined;
 
   async function invoke(call: Call, late: AbortSignal): Promise<StoreOutcome> {
     const does = Object.hasOwn(calls, call.f) ? calls[call.f] : undefined;
@@ -81,14 +76,14 @@ export async function openStoreClient<Connection>(
         : outcomeOfAnswer(answer, call, object));
       if (outcome.type === 'ok' && outcome.value !== undefined)
         refuseOtherKind(outcome.value, object, call.f, written);
-      errorsInARow = 0;
+      kept?.noteSuccess();
       const node = store.answeredBy?.(connection);
       return node === undefined ? outcome : { ...outcome, node };
     } catch (error) {
       const definite = isDefinite(error, store.definite);
       // A node that rejects a call is evidently up, and without `connect` there is no connection to replace.
-      const isKept = store.connect === undefined || (keepsConnection && ++errorsInARow <= maxKeptErrors);
-      const isRefusal = definite && isKept && !systemError.test(errorText(error));
+      const isRefusal =
+        store.connect === undefined ? definite && !isSystemError(error) : kept?.survives(error, definite);
       isSpent = !(error instanceof RefusedError || isRefusal);
       const place = placeOfCall(store, object, call.f);
       const outcome = outcomeOfError(call, error, { gaveUp: late.aborted, definite, place, object });

@@ -50,6 +50,23 @@ describe('the tests of a campaign', () => {
     ]);
   });
 
+  it.each([true, false])(
+    'keep the connections of actions only if the adapter rolls back: %s',
+    async (rollsBack) => {
+      const corpus = await corpusWith(
+        'faultline test actions --nodes 3 --nemesis kill --rate 17 --keep-connections --seed 7',
+      );
+      const workloads = [{ name: 'actions', series: 'register-mine' }];
+      const [test] = await keptTests(corpus, {
+        ...search,
+        workloads,
+        canKeepConnections: true,
+        ...(rollsBack && { rollsBack }),
+      });
+      expect([test?.rate, test?.keepConnections === true]).toEqual([17, rollsBack]);
+    },
+  );
+
   it('redraw a finding seed if the campaign excludes its faults', async () => {
     const corpus = await corpusWith('faultline test register --nodes 3 --nemesis partition --seed 7');
     expect(await keptTests(corpus, search)).toEqual([

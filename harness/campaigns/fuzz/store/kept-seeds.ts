@@ -2,13 +2,14 @@
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { actions } from '../../../../checkers/actions/steps.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
 import { withoutDeletes } from '../../../plan/additions/recorded-deletes.ts';
+import type { TestConfig } from '../../../plan/config/test-config.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
 import { versionOfReleasedRun } from '../../../plan/released/saved-versions.ts';
-import type { TestVersion } from '../../../run/additions.ts';
 import { awaitWriteCall } from '../../../run/await-write.ts';
 import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
 import type { Omission } from '../../runner/omission.ts';
@@ -38,8 +39,9 @@ export async function keptTests(
     for (const { seed, drawn, version, hasDeletes } of found.filter((test) => test !== undefined)) {
       if (!allowsNodes(search, drawn)) onOmission?.(resized(drawn));
       // The saved settings come first, because a seed draws another test once the adapter has more faults or settings.
-      const config = isWithin(search, workload, drawn)
-        ? trialConfig(search, workload, seed, drawn)
+      const saved = withoutIgnored(search, workload, drawn);
+      const config = isWithin(search, workload, saved)
+        ? trialConfig(search, workload, seed, saved)
         : drawTest({ ...search, workloads: [workload] }, seed);
       const repeated = search.deletesRegisters && !hasDeletes ? withoutDeletes(config) : config;
       const key = `${workload.name} ${seed}`;
@@ -53,7 +55,7 @@ interface DrawnTest {
   readonly seed: number;
   readonly drawn: DrawnSettings;
   /** Present if its additions did not follow from its adapter. */
-  readonly version: TestVersion | undefined;
+  readonly version: TestConfig['faultline'];
   readonly hasDeletes: boolean;
 }
 
@@ -81,6 +83,16 @@ function resized({ nodes = 3 }: DrawnSettings): Omission {
     name: `the corpus's trials with ${plural(nodeCount(nodes), 'node')}`,
     why: 'this campaign has other nodes; list both numbers in `fuzz.sizes`, or delete the corpus',
   };
+}
+
+/** Versions up to 0.8 drew `keepConnections` for all actions, which ignored it. */
+function withoutIgnored(
+  search: StoreSearch,
+  workload: SearchedWorkload,
+  drawn: DrawnSettings,
+): DrawnSettings {
+  const { keepConnections: _, ...others } = drawn;
+  return workload.name === actions && !mayKeepConnections(search, workload) ? others : drawn;
 }
 
 /** Whether this campaign could have drawn the test. */

@@ -1,5 +1,6 @@
 // What the tests of a store's fuzz campaign are drawn from.
 
+import { actions } from '../../../../checkers/actions/steps.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { FuzzOptions } from '../fuzz-options.ts';
@@ -93,5 +94,6 @@ export function isTransactional({ name }: SearchedWorkload): boolean {
 
 /** After an error, a transaction may still be open, and a correct adapter may rely on closing the connection to abort it. */
 export function mayKeepConnections(search: StoreSearch, workload: SearchedWorkload): boolean {
-  return search.canKeepConnections === true && (search.rollsBack === true || !isTransactional(workload));
+  const mayUseTransactions = isTransactional(workload) || workload.name === actions;
+  return search.canKeepConnections === true && (search.rollsBack === true || !mayUseTransactions);
 }
