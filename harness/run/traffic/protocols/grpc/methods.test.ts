@@ -1,9 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { findMethod } from './methods.ts';
-import { searchProtoFiles } from './proto-search.ts';
+import { maxFileBytes, searchProtoFiles } from './proto-search.ts';
 import { decodeProtobuf } from './protobuf.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -34,6 +34,7 @@ const [current, old] = [proto(service, args), proto(service, oldArgs)];
 const importing = (name: string): string => proto(`import "${name}";`, service);
 
 test.each<[string, Files]>([
+  ['a file of 2 MB', { 'r.proto': current + '\n// a line'.repeat(200_000) }],
   ['a byte order mark', { 'r.proto': `\uFEFF${current}` }],
   [
     'copies with other options',
@@ -180,4 +181,16 @@ test('the search is sorted and bounded, and visits each directory once', () => {
 
 test('names a file in protoFiles that does not exist', () => {
   expect(read({ 'raft.proto': current }, ['rafft.proto'])).toContain('rafft.proto is not a readable file');
+});
+
+test('names a file that it could not read, if no other has the service', () => {
+  const directory = directoryWith({ 'huge.proto': current });
+  truncateSync(join(directory, 'huge.proto'), maxFileBytes + 1);
+  const find = () => findMethod({ directories: [directory] }, '/a.b.Raft/Vote');
+  expect(find()).toHaveProperty(
+    'seen',
+    'gRPC calls, but huge.proto is not a readable file of at most 64 MiB',
+  );
+  writeFileSync(join(directory, 'r.proto'), current);
+  expect(find()).toHaveProperty('caller');
 });

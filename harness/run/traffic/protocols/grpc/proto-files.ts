@@ -6,7 +6,7 @@ import type { Enum, ReflectionObject, Root, Service, Type } from 'protobufjs';
 import { library } from '../../libraries.ts';
 import { UnreadableError } from '../../payload.ts';
 import type { Project } from '../../protocol.ts';
-import { readProtoText, type Search, searchProtoFiles } from './proto-search.ts';
+import { maxFileBytes, readProtoText, type Search, searchProtoFiles } from './proto-search.ts';
 import { schemaObstacle } from './schema.ts';
 
 export interface Definition<Parsed = Type | Enum> {
@@ -41,12 +41,12 @@ export class ProtoFiles {
     const unreadable = protoFiles?.find((path) => this.#textOf(path) === undefined);
     if (unreadable !== undefined)
       throw new UnreadableError({
-        seen: `gRPC calls, but ${this.shown(unreadable)} is not a readable file of at most 1 MiB`,
+        seen: this.#unreadableText(unreadable),
         remedy: "correct the adapter's protoFiles, whose paths are relative to the adapter",
       });
     const names = fullName.split('.');
     const paths = protoFiles === undefined ? this.#found().paths : this.#withImports(protoFiles);
-    return paths.flatMap((path) => {
+    const definitions = paths.flatMap((path) => {
       if (!this.#serviceNamesIn(path).includes(fullName)) return [];
       if (this.#fileAt(path) === undefined)
         throw new UnreadableError(
@@ -55,6 +55,10 @@ export class ProtoFiles {
       const parsed = this.#lookUp(path, names);
       return parsed instanceof library('protobuf').Service ? [{ path, parsed }] : [];
     });
+    if (definitions.length > 0) return definitions;
+    const unread = paths.find((path) => (this.#textOf(path) ?? this.#fileAt(path)) === undefined);
+    if (unread !== undefined) throw new UnreadableError(schemaObstacle(this.#unreadableText(unread)));
+    return [];
   }
 
   /** What a type's name may mean inside `user`. The innermost scope that has the name wins. */
@@ -76,6 +80,10 @@ export class ProtoFiles {
   /** A path as messages show it. */
   shown(path: string): string {
     return relative(this.#project.directories[0] ?? dirname(path), path);
+  }
+
+  #unreadableText(path: string): string {
+    return `gRPC calls, but ${this.shown(path)} is not a readable file of at most ${maxFileBytes >> 20} MiB`;
   }
 
   #found(): Search {

@@ -11,7 +11,7 @@ export interface Search {
 }
 
 const skippedNames = new Set(['node_modules', 'site-packages', '__pycache__', 'target']);
-const maxFileBytes = 1024 * 1024;
+export const maxFileBytes = 64 * 1024 * 1024;
 
 /** Skips hidden directories, installed packages, Faultline's results, and links to directories. */
 export function searchProtoFiles(roots: readonly string[], maxEntries = 200_000): Search {
