@@ -1,7 +1,8 @@
+import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { goFunctionName, nativeFunctionName } from '../../../core/function-names.ts';
 import { coverageSentence } from '../reports/coverage-facts.ts';
-import { mergeCoverage, parseCoverage } from './function-coverage.ts';
+import { functionCoverageShape, mergeCoverage, parseCoverage } from './function-coverage.ts';
 
 describe('function names', () => {
   it.each([
@@ -50,6 +51,24 @@ describe('function coverage', () => {
         groups: [{ name: 'db/wal', entered: ['Repair', 'cut'], missed: ['Purge'] }],
       },
     ]);
+  });
+
+  it.each([
+    ['raft go 9 github.com/acme/db', 'github.com/acme/db/wal'],
+    ['raft go 9 go.acme.io/db/server/v3', 'go.acme.io/db/wal/v3'],
+    ['raft go 9 db', 'db/wal'],
+    ['db-server go 9', 'github.com/acme/db/wal'],
+  ])('counts only the project of %s', (header, own) => {
+    const dependencies = ['0  github.com/acme/raft.Step', '0  github.com/acme/dbutil.Open'];
+    const text = file(`executable ${header}`, '1  main.main', `1  ${own}.cut`, ...dependencies);
+    expect(parseCoverage(text).map(coverageSentence).join()).toMatch(
+      /^2 of 2 .* not counting its dependencies$/,
+    );
+  });
+
+  it('keeps the module of a stored campaign through a merge', () => {
+    const stored = [{ name: 'server', source: 'go', module: 'example.com/db', groups: [] }];
+    expect(mergeCoverage(v.parse(functionCoverageShape, stored))).toEqual(stored);
   });
 
   it('gives a global C function a file only if its neighbors agree', () => {

@@ -1,6 +1,7 @@
 // Which of a store's functions a campaign entered: parsed from the simulator's output, and merged across trials and shards. Pure.
 
 import * as v from 'valibot';
+import { defined } from '../../../core/defined.ts';
 import { type FunctionName, goFunctionName, nativeFunctionName } from '../../../core/function-names.ts';
 
 /** Where the function names came from, or why there are none. */
@@ -12,6 +13,8 @@ const groupShape = v.object({ name: v.string(), entered: v.array(v.string()), mi
 const executableShape = v.object({
   name: v.string(),
   source: v.picklist(sources),
+  /** A Go binary's main module. */
+  module: v.exactOptional(v.string()),
   groups: v.array(groupShape),
 });
 
@@ -36,17 +39,28 @@ export function parseCoverage(text: string): FunctionCoverage {
     .split(/^executable\t/m)
     .slice(1)
     .map((section) => {
-      const [[name = '', source, calls] = [], ...rows] = section
+      const [[name = '', source, calls, module] = [], ...rows] = section
         .trimEnd()
         .split('\n')
         .map((line) => line.split('\t'));
-      return { name, source: sources.find((each) => each === source) ?? 'none', calls: Number(calls), rows };
+      return {
+        name,
+        source: sources.find((each) => each === source) ?? 'none',
+        calls: Number(calls),
+        module,
+        rows,
+      };
     });
   const maxCalls = Math.max(...executables.map(({ calls }) => calls));
   return mergeCoverage(
     executables
       .filter(({ calls }) => calls >= maxCalls * minCallShare)
-      .map(({ name, source, rows }) => ({ name, source, groups: groupsOf(entriesOf(source, rows)) })),
+      .map(({ name, source, module, rows }) => ({
+        name,
+        source,
+        ...defined({ module }),
+        groups: groupsOf(entriesOf(source, rows)),
+      })),
   );
 }
 

@@ -7,18 +7,29 @@ import type { ExecutableCoverage, FunctionGroup } from '../coverage/function-cov
 
 const maxNames = 500;
 
+/** The repository of a module, which may hold several. On a shared host, its path includes the owner. */
+const repositoryPath =
+  /^(?:(?:github\.com|gitlab\.com|bitbucket\.org|codeberg\.org|golang\.org)\/)?[^/]+(?:\/[^/]+)?/;
+
+/** If the binary names no module, its project is a path element that is named like the executable. */
+function isInProject(goPackage: string, { name, module }: ExecutableCoverage): boolean {
+  if (module !== undefined) return `${goPackage}/`.startsWith(`${repositoryPath.exec(module)?.[0]}/`);
+  const [project] = name.split(/[-_.]/);
+  return goPackage.split('/').some((element) => element === name || element === project);
+}
+
 /**
- * Separates a Go binary's own packages from its dependencies: they are `main`, those outside any domain, and those with a
- * path element named like the executable. If that leaves only `main`, or in other languages, all groups count as its own.
+ * Separates a Go binary's own packages from its dependencies: they are `main`, those outside any domain, and those of its
+ * project. If that leaves only `main`, or in other languages, all groups count as its own.
  */
-function splitGroups({ name, source, groups }: ExecutableCoverage): {
+function splitGroups(executable: ExecutableCoverage): {
   readonly own: readonly FunctionGroup[];
   readonly dependencies: readonly FunctionGroup[];
 } {
-  const [project] = name.split(/[-_.]/);
+  const { source, groups } = executable;
   const isOwn = (group: FunctionGroup): boolean => {
-    const [root = '', ...path] = group.name.split('/');
-    return !root.includes('.') || path.some((element) => element === name || element === project);
+    const [root = ''] = group.name.split('/');
+    return !root.includes('.') || isInProject(group.name, executable);
   };
   const own = groups.filter(isOwn);
   return source === 'go' && own.length > 1

@@ -1,6 +1,6 @@
 // Function coverage of real executables: it lists exactly what ran, and does not change the run.
 
-import { readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -102,6 +102,20 @@ describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
           'store.c\tmain',
           'store.c\tneverCalled',
         ]);
+      },
+    );
+
+    it.each(goCompilers().flatMap((go) => ['.', 'main.go'].map((target) => [go, target] as const)))(
+      'names the main module after %s build %s',
+      async (go, target) => {
+        const cwd = join(scratch.directory, 'module');
+        await mkdir(join(cwd, 'wal'), { recursive: true });
+        await writeFile(join(cwd, 'go.mod'), 'module example.com/db\ngo 1.19\n');
+        await writeFile(join(cwd, 'wal/wal.go'), 'package wal');
+        await writeFile(join(cwd, 'main.go'), 'package main\nimport _ "example.com/db/wal"\nfunc main() {}');
+        await execa(go, ['build', '-ldflags=-s', '-o', '../store', target], { cwd });
+        const text = await readFile(`${(await simulate(['--coverage'])).out}.json.coverage`, 'utf8');
+        expect(text).toMatch(/^executable\tstore\tgo\t\d+\texample\.com\/db$/m);
       },
     );
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "coverage/executables.h"
+#include "coverage/go-module.h"
 #include "coverage/source-files.h"
 #include "support/fail.h"
 
@@ -32,7 +33,10 @@ void writeCoverage(const char *summaryPath) {
     const FunctionTable *table = &executable->table;
     if (!executable->hasSourceFiles && strcmp(table->source, "symbols") == 0) readSourceFiles(table);
     executable->hasSourceFiles = true;
-    fprintf(output, "executable\t%s\t%s\t%llu\n", executable->name, table->source, (unsigned long long)executable->calls);
+    fprintf(output, "executable\t%s\t%s\t%llu", executable->name, table->source, (unsigned long long)executable->calls);
+    const Bytes module = strcmp(table->source, "go") == 0 ? findGoModule(&table->file) : (Bytes){0};
+    if (module.size > 0) fprintf(output, "\t%.*s", (int)module.size, module.start);
+    fputc('\n', output);
     for (int i = 0; i < table->count; i++)
       fprintf(output, "%d\t%s\t%s\n", table->functions[i].wasEntered, table->functions[i].file,
               table->functions[i].name);
