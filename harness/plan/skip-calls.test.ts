@@ -56,6 +56,10 @@ describe('--skip-calls', () => {
     expect(skippableCalls(named('log'), ['send', 'poll', 'commit', 'committed'])).toEqual(['commit']);
   });
 
+  it('points to the flag that turns off the deletes of registers', () => {
+    expect(() => callsMade('register', ['delete'])).toThrow('use --without deletes');
+  });
+
   it('rejects a call that the workload needs or does not make', () => {
     expect(() => planTest({ workload: 'register', skipCalls: ['read'] })).toThrow(
       "--skip-calls: the workload register cannot skip 'read' on this system; allowed: cas",

@@ -32,11 +32,16 @@ export function withoutCalls(entry: WorkloadEntry, served: Served, skipped: read
   if (wrong !== undefined) {
     const hint = allowed.length === 0 ? 'it needs all of its calls' : `allowed: ${allowed.join(', ')}`;
     throw new UsageError(
-      `--skip-calls: the workload ${entry.name} cannot skip '${wrong}' on this system; ${hint}`,
+      `--skip-calls: the workload ${entry.name} cannot skip '${wrong}' on this system; ${hint}${additionHint(wrong)}`,
     );
   }
   const dropped = entry.optionalCalls.filter(([name = '']) => skipped.includes(name)).flat();
   return callsOf(inspect(entry, served)).filter((f) => !dropped.includes(f));
+}
+
+/** The deletes of registers are an addition to the test, and not one of the workload's own calls. */
+export function additionHint(f: string): string {
+  return /^deletes?$/.test(f) ? '; to leave out the deletes of registers, use --without deletes' : '';
 }
 
 function inspect({ make }: WorkloadEntry, calls: Served): Workload {

@@ -10,7 +10,7 @@ import { entryNamed } from '../../../core/unknown-name.ts';
 import { separated } from '../../../plan/flags/flag-values.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { servedObjects } from '../../../plan/refuse-impossible.ts';
-import { skippableCalls } from '../../../plan/skip-calls.ts';
+import { additionHint, skippableCalls } from '../../../plan/skip-calls.ts';
 import { canStopWithoutClients } from '../../../run/observers/watch-internals.ts';
 import { drawTest } from './draw-test.ts';
 import type { SearchedWorkload, SearchOptions, StoreSearch } from './search-space.ts';
@@ -40,7 +40,9 @@ export async function searchedWorkloads(
   const unknown = skipCalls.find((f) => !skippable.includes(f));
   if (unknown !== undefined) {
     const hint = skippable.length === 0 ? 'they need all of their calls' : allowedInstead(unknown, skippable);
-    throw new UsageError(`--skip-calls: no workload can skip '${unknown}' on this system; ${hint}`);
+    throw new UsageError(
+      `--skip-calls: no workload can skip '${unknown}' on this system; ${hint}${additionHint(unknown)}`,
+    );
   }
   return {
     workloads: planned,
