@@ -161,3 +161,10 @@ describe('the last value of a repeated flag counts, with a note', () => {
     expect(notes).toHaveBeenCalledWith('--model: given more than once; using the last value: nosuch\n');
   });
 });
+
+it('accepts a patch number only for a known version', async () => {
+  expect(await complaint(['test', 'register', '--faultline', '0.5.0'])).toContain("unknown '0.5.0'");
+  using write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  await parse('test register --system etcd --env docker --faultline 0.6.1 --dry-run'.split(' '));
+  expect(write.mock.calls.join('')).toContain('witness-key');
+});

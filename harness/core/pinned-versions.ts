@@ -13,10 +13,17 @@ function releaseOf(value: unknown): readonly [number, number] | undefined {
   return match === null ? undefined : [Number(match[1]), Number(match[2])];
 }
 
-/** The pin that a value names. A patch number makes no difference. */
-export function parsePin(value: unknown): PinnedVersion | undefined {
+/** The one of these versions that a value names. A patch number makes no difference. */
+export function findVersion<Version extends string>(
+  versions: readonly Version[],
+  value: unknown,
+): Version | undefined {
   const release = releaseOf(value)?.join('.');
-  return pinnedVersions.find((pin) => pin === release);
+  return versions.find((version) => version === release);
+}
+
+export function parsePin(value: unknown): PinnedVersion | undefined {
+  return findVersion(pinnedVersions, value);
 }
 
 /** A clause without its subject if the value is a version after the latest pin, and otherwise `undefined`. */

@@ -51,6 +51,8 @@ it.each<[string, object, Partial<TestConfig>, string | undefined, string[]]>([
   ['a pinned test with a threshold', pinned, { atMost: 'failed=0%' }, '0.8', ['write-once-keys']],
   ['a pinned test without them', pinned, { without: ['write-once-keys'] }, '0.8', []],
   ['a test with the setting', {}, { faultline: '0.8' }, '0.8', ['write-once-keys']],
+  ['a setting with a patch number', {}, { faultline: '0.8.0' }, '0.8', ['write-once-keys']],
+  ['an older one with a patch number', pinned, { faultline: '0.6.2' }, '0.6', ['witness-key']],
   ['a bundled system', {}, { system: 'etcd' }, '0.7', ['write-once-keys']],
   ['the built-in register', {}, { system: 'register' }, undefined, []],
 ])('decides the version and the keys of %s', (_, fields, config, version, keys) => {

@@ -4,7 +4,7 @@
 // sized for the test. A check that only reads the record needs none.
 
 import { actions } from '../../../checkers/actions/steps.ts';
-import { pinnedVersions } from '../../core/pinned-versions.ts';
+import { findVersion, pinnedVersions } from '../../core/pinned-versions.ts';
 import type { System } from '../../core/system.ts';
 import type { AdditionName, PlannedAdditions, TestVersion } from '../../run/additions.ts';
 import { hasConsensusChecks } from '../../run/raft/raft-roles.ts';
@@ -136,7 +136,7 @@ type VersionedSystem = Pick<System, 'isBuiltIn' | 'pin' | 'usesFieldOf07' | 'has
 /** Undefined for the built-in register. */
 export function versionOf(config: TestConfig, system: VersionedSystem): TestVersion | undefined {
   if (system.isBuiltIn) return undefined;
-  return config.faultline ?? system.pin ?? unpinnedVersionOf(config, system);
+  return findVersion(testVersions, config.faultline) ?? system.pin ?? unpinnedVersionOf(config, system);
 }
 
 function isOlder(version: TestVersion, other: TestVersion): boolean {

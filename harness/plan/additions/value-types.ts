@@ -1,17 +1,18 @@
 // The values of `--faultline` and `--without`.
 
 import { UsageError } from '../../core/errors.ts';
-import { findNewerPin } from '../../core/pinned-versions.ts';
+import { findNewerPin, findVersion } from '../../core/pinned-versions.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import type { TestVersion } from '../../run/additions.ts';
 import { keywords, oneOf, type ValueType } from '../settings/value-types.ts';
 import { additionNames, additions, testVersions } from './table.ts';
 
-export const testVersion: ValueType<TestVersion, 'text'> = {
+export const testVersion: ValueType<TestVersion | `${TestVersion}.${number}`, 'text'> = {
   ...oneOf(testVersions),
   placeholder: 'VERSION',
+  findChoice: (text) => findVersion(testVersions, text),
   validate(version, flag) {
-    if (testVersions.includes(version)) return;
+    if (findVersion(testVersions, version) !== undefined) return;
     const problem =
       findNewerPin(version) ?? `has the unknown version '${version}'; allowed: ${testVersions.join(', ')}`;
     throw new UsageError(`--${flag}: the test ${problem}`);

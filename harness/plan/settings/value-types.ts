@@ -25,6 +25,8 @@ export interface ValueType<Value, FlagKind extends Flag['kind'] = Flag['kind']> 
   /** Stands for the value in the manual, such as `DURATION`. */
   readonly placeholder: string;
   readonly choices?: readonly string[];
+  /** The choice for which a text is another spelling. */
+  readonly findChoice?: (text: string) => string | undefined;
   /** The value can name a file, a command, an image or a host, so it is not taken from a foreign results directory. */
   readonly isExternal?: true;
   /** Throws UsageError. */
