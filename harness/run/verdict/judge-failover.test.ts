@@ -85,3 +85,10 @@ test('among many runs, one failover is enough', () => {
   expect(withoutCheckedFailover(events, [])).toHaveLength(1);
   expect(withoutCheckedFailover(events, items)).toEqual([]);
 });
+
+test('a run without a first failover, such as a fuzz trial, names the command that has the flag', () => {
+  const run = scriptedRun([isolate(2, 'n1'), heal], () => false, { failoverTimeoutMs: 0 });
+  expect(judgeFailover(run, [leads('n1')]).events[0]?.reason).toContain(
+    '`faultline test` with --failover-timeout',
+  );
+});

@@ -140,12 +140,19 @@ function whyNot(
   if (longest?.hasServedOnBothSides && !hasClaims)
     return 'both sides of a partition acknowledged writes, so they may have reached one node; add `leads` to the adapter, or set `leaderless: true`';
   if (longest !== undefined)
-    return `no new leader acknowledged a write while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; see --failover-timeout`;
+    return `no new leader acknowledged a write while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; ${longerWaitAdvice(plan)}`;
   if (isolations.some(({ isDoubtful }) => isDoubtful))
     return `the leader was only inferred, and was cut off only during other faults${hasClaims ? '' : '; add `leads` to the adapter'}`;
   if (!isLeaderKnown)
     return 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
   return `no partition cut off the leader${remedyFor(plan)}`;
+}
+
+/** No trial of a campaign has a first failover, and `fuzz` lacks its flag. */
+function longerWaitAdvice({ failoverTimeoutMs }: JudgedRun['plan']): string {
+  return failoverTimeoutMs === 0
+    ? 'to wait longer, run `faultline test` with --failover-timeout'
+    : 'see --failover-timeout';
 }
 
 function remedyFor({ failoverTimeoutMs, turnedOff, targets = [] }: JudgedRun['plan']): string {
