@@ -23,6 +23,7 @@ import {
   type PublicConfig as TestConfig,
 } from './plan/user-objects/adopt.ts';
 import { upWithExcuseExits } from './run/released/excuse-exits.ts';
+import { hasReport } from './run/run-directory/result-location.ts';
 import { runConfig } from './run-config.ts';
 
 export { parseHistory } from '../checkers/formats/read-history-file.ts';
@@ -125,7 +126,7 @@ export async function run(
   using _ = guardExit('run()');
   const finished = await runConfig(adoptConfig(config), options);
   Object.defineProperty(finished.run, fullVerdict, {
-    value: () => verdictText(finished.run, finished.folder),
+    value: () => verdictText(finished.run, finished.folder, false, hasReport(finished.folder)),
   });
   return finished;
 }

@@ -1,6 +1,7 @@
 // `faultline replay`: repeats a trial of the fuzzer or a simulated run, with a run directory and reports.
 
 import { join } from 'node:path';
+import { reportLink } from '../../reports/text/report-link.ts';
 import { isRunPath, readTrial, trialFile, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
 import { isSameRun, planReplay, whyInconclusive } from '../campaigns/fuzz/register/trial/replay-trial.ts';
 import { resultOf } from '../campaigns/fuzz/register/trial/run-trial.ts';
@@ -8,6 +9,7 @@ import { cannotDebug, replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../run/exit-codes.ts';
+import { hasReport } from '../run/run-directory/result-location.ts';
 import { runTest } from '../run/run-test.ts';
 import { watchSimulatedNodes } from '../run/stuck-code/watch-stuck-code.ts';
 import type { ReplayArguments } from './arguments/fuzz-arguments.ts';
@@ -41,7 +43,7 @@ export async function replayCommand({ trial: given, out, system, debug }: Replay
       ? `This run is identical to the saved one (${digest}).`
       : `This run differs from the one saved by version ${kept.version} (${kept.digest}, now ${digest}).`,
   );
-  say(`Report: ${directory.path}/report.html`);
+  say(`Report: ${reportLink(directory.path, hasReport(directory.path))}`);
   const [worst] = findings;
   if (worst === undefined) return doubt === undefined ? exitCodes.valid : exitCodes.unknown;
   return worst.kind === 'harness' ? exitCodes.harnessFailure : exitCodes.violation;

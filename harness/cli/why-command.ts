@@ -5,6 +5,7 @@ import { plural } from '../../checkers/plural.ts';
 import { citedActionLines } from '../../reports/model/cited-actions.ts';
 import { violationSections } from '../../reports/model/describe-violation.ts';
 import { evidenceLines, exceptionLines, guessText } from '../../reports/model/evidence-lines.ts';
+import { reportLink } from '../../reports/text/report-link.ts';
 import { safeLine, shortened, singleLine } from '../../reports/text/safe-text.ts';
 import { exceptionsOf } from '../campaigns/evidence/log-evidence.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
@@ -39,7 +40,7 @@ import { planConfig } from '../plan/plan-config.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import type { Evidence } from '../run/observers/explanation.ts';
-import { locationOf } from '../run/run-directory/result-location.ts';
+import { hasReport, locationOf } from '../run/run-directory/result-location.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
@@ -302,7 +303,7 @@ function printCommands(directory: string, command: readonly string[]): void {
   print(
     [
       '',
-      `Report:  ${directory}/report.html`,
+      `Report:  ${reportLink(directory, hasReport(directory))}`,
       `Repeat:  ${shellWords(['faultline', ...command])}`,
       `Next:    ${shellWords(['faultline', 'keep', directory])}`,
     ].join('\n'),

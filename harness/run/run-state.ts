@@ -349,7 +349,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const wasSlow =
       conclusion === 'unknown' || (this.problems.length > 0 && (failed?.ms ?? Infinity) >= minSlowStageMs);
     if (!wasSlow || traitsOf(this.#plan.summary.environment).hasVirtualTime) return [];
-    return [overloadNote(overload()) ?? []].flat();
+    return [overloadNote(overload(), this.problems) ?? []].flat();
   }
 
   get #dates(): Pick<TestRun, 'startedAt' | 'madeAt'> {

@@ -4,6 +4,7 @@ import { relative } from 'node:path';
 import { terminalSummary } from '../../reports/model/terminal-summary.ts';
 import { verdictText } from '../../reports/model/verdict-text.ts';
 import type { TestRun } from '../run/finished-run.ts';
+import { hasReport } from '../run/run-directory/result-location.ts';
 import { print } from './runnable-commands.ts';
 import { isLive, outputWidth } from './terminal.ts';
 
@@ -21,15 +22,18 @@ export function printVerdict(
   { directory, isLatest = false, isVerbose = false }: PrintOptions,
 ): void {
   const { stdout } = process;
+  const isWritten = directory !== undefined && hasReport(directory);
+  // The short form leaves the rest to the report.
+  const mayBeShort = !isVerbose && (directory === undefined || isWritten);
   const text =
-    isLive(stdout) && !isVerbose
+    isLive(stdout) && mayBeShort
       ? terminalSummary(run, {
           columns: outputWidth(),
           isLatest,
           colours: stdout.hasColors(),
           ...(directory === undefined ? {} : { directory: nearer(directory) }),
         })
-      : verdictText(run, directory, isVerbose);
+      : verdictText(run, directory, isVerbose, isWritten);
   print(text);
 }
 

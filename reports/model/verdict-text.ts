@@ -4,6 +4,7 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { shellWords } from '../../harness/core/process/shell-words.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
+import { reportLink } from '../text/report-link.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { watchDiagram } from '../violations/watch.ts';
 import { canMinimize } from './can-minimize.ts';
@@ -30,9 +31,14 @@ const maxListed = 10;
 const maxCited = 3;
 
 /** Several lines without a final newline. `directory` is the run directory, if there is one. Without its report, the text lists the details too. Never throws. */
-export function verdictText(run: TestRun, directory?: string, isVerbose = false): string {
+export function verdictText(
+  run: TestRun,
+  directory?: string,
+  isVerbose = false,
+  hasReport = directory !== undefined,
+): string {
   if (run.verdict.conclusion === 'harness-failure' && run.history.length === 0)
-    return failedStartText(run, directory);
+    return failedStartText(run, directory, hasReport);
   const [first] = run.result.counterexamples ?? [];
   return joinSafely([
     () => summaryLines(run),
@@ -43,17 +49,16 @@ export function verdictText(run: TestRun, directory?: string, isVerbose = false)
     () => (first === undefined ? [] : furtherLines(run, 1)),
     () => raftLines(run),
     () =>
-      [
-        ...incidentParts(run),
-        ...remarkParts(run, { listsDetails: isVerbose || directory === undefined }),
-      ].flatMap((part) => ['', ...plainLines([part])]),
+      [...incidentParts(run), ...remarkParts(run, { listsDetails: isVerbose || !hasReport })].flatMap(
+        (part) => ['', ...plainLines([part])],
+      ),
     () => ['', ...factLines(run)],
-    () => ['', ...nextLines(run, directory)],
+    () => ['', ...nextLines(run, directory, hasReport)],
   ]);
 }
 
 /** There is nothing to count or to check. */
-function failedStartText(run: TestRun, directory: string | undefined): string {
+function failedStartText(run: TestRun, directory: string | undefined, hasReport: boolean): string {
   const { sentence, advice = [] } = run.verdict;
   return joinSafely([
     () => [safeLine(shortened(sentence, 2_000))],
@@ -63,7 +68,7 @@ function failedStartText(run: TestRun, directory: string | undefined): string {
         '',
         ...plainLines([part]),
       ]),
-    () => ['', ...nextLines(run, directory)],
+    () => ['', ...nextLines(run, directory, hasReport)],
   ]);
 }
 
@@ -148,7 +153,7 @@ function furtherLines(run: TestRun, shown: number): string[] {
   return lines.length === 0 ? [] : ['', ...lines];
 }
 
-function nextLines(run: TestRun, directory: string | undefined): string[] {
+function nextLines(run: TestRun, directory: string | undefined, hasReport: boolean): string[] {
   const { plan } = run;
   return [
     ...(plan.command === '' ? [] : [`Repeat:  ${singleLine(plan.command)}`]),
@@ -161,7 +166,7 @@ function nextLines(run: TestRun, directory: string | undefined): string[] {
           ...(canMinimize(run)
             ? [`Cause:   ${singleLine(shellWords(['faultline', 'why', directory]))}`]
             : []),
-          `Report:  ${singleLine(directory)}/report.html`,
+          `Report:  ${reportLink(directory, hasReport)}`,
         ]),
   ];
 }

@@ -2,6 +2,7 @@
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { reportLink } from '../../../reports/text/report-link.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -11,6 +12,7 @@ import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { hasReport } from '../../run/run-directory/result-location.ts';
 import { runTest } from '../../run/run-test.ts';
 import { version } from '../../run/version.ts';
 import { lacksRaftEvents } from '../released/replay/node-log.ts';
@@ -64,7 +66,7 @@ export async function replayRun(
     ? 'The replay is identical to the recorded run, as far as it was recorded.'
     : 'The replay is identical to the recorded run, byte for byte.';
   say(isSame ? same : 'The replay differs from the recorded run.');
-  say(`Report: ${again.path}/report.html`);
+  say(`Report: ${reportLink(again.path, hasReport(again.path))}`);
   const code = exitCodeOf(run.verdict.conclusion);
   if (isSame) return code;
   return worstExitCode([code, isOlder ? exitCodes.unknown : exitCodes.harnessFailure]);

@@ -3,6 +3,7 @@
 import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { reportLink } from '../../../reports/text/report-link.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { isolationAdvice } from '../../environments/simulator/isolation-advice.ts';
@@ -13,6 +14,7 @@ import { invokedFaultCalls, withFaultCalls } from '../../plan/faults/variations.
 import { planConfig } from '../../plan/plan-config.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { hasReport } from '../../run/run-directory/result-location.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
@@ -84,7 +86,7 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
       say('The replay differs from the recorded run.');
       for (const line of await explainDifference(before, directory)) say(line);
     }
-    say(`Report: ${directory}/report.html`);
+    say(`Report: ${reportLink(directory, hasReport(directory))}`);
     if (run.verdict.conclusion === 'interrupted' && !interruption.signal.aborted) return exitCodes.unknown;
     const code = exitCodeOf(run.verdict.conclusion, interruption.by());
     return isSame || interruption.signal.aborted ? code : worstExitCode([code, exitCodes.unknown]);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
 import { shadedSpans, spanText } from '../../../reports/model/fault-history.ts';
 import { firstClauseOf } from '../../../reports/model/sentence-parts.ts';
+import { reportLink } from '../../../reports/text/report-link.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
@@ -16,6 +17,7 @@ import type { TestArguments } from '../../plan/flags/test-options.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
 import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { hasReport } from '../../run/run-directory/result-location.ts';
 import { createSeriesDirectory } from '../../run/run-directory/series-directory.ts';
 import { namesWrongResult } from '../../run/verdict/signatures.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
@@ -88,7 +90,7 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
         : `The violation reproduced with ${share}:`,
       ...shadedSpans(history, shownPlan.faults).map((span) => `  ${spanText(span)}`),
       shown.sentence,
-      `Report:  ${shown.directory}/report.html`,
+      `Report:  ${reportLink(shown.directory, hasReport(shown.directory))}`,
       `Repeat:  ${shellWords(['faultline', ...command])}`,
     ].join('\n'),
   );

@@ -1,5 +1,6 @@
 // The members with which `--json` names a result's files. Stored files lack them, because their directory may be moved.
 
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 export interface ResultLocation {
@@ -10,6 +11,10 @@ export interface ResultLocation {
 
 export function locationOf(directory: string): ResultLocation {
   return { directory: resolve(directory), report: resolve(directory, 'report.html') };
+}
+
+export function hasReport(directory: string): boolean {
+  return existsSync(locationOf(directory).report);
 }
 
 /** What `--json` prints for a result in this directory. */

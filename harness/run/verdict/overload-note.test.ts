@@ -10,3 +10,13 @@ it('reports the load and what to reduce, only if the machine is overloaded', () 
   // Windows has no load.
   expect(overloadNote(overload(0, 2))).toBeUndefined();
 });
+
+it.each([
+  [{ message: 'cannot write the history: ENOSPC' }, false],
+  [{ message: 'n1 did not start', log: ['write wal: No space left on device'] }, false],
+  [{ message: 'n1 did not start', log: ['waiting for peers'] }, true],
+])('suspects the load after %j: %s', (problem, isSuspected) => {
+  expect(overloadNote(overload(36, 2), [{ stage: 'environment', ...problem }]) !== undefined).toBe(
+    isSuspected,
+  );
+});

@@ -2,6 +2,7 @@
 
 import { availableParallelism, loadavg } from 'node:os';
 import { plural } from '../../../checkers/plural.ts';
+import type { HarnessProblem } from '../../api/run.ts';
 
 /** Runnable processes per CPU. The checkers and the cluster of a typical run stay below this. */
 const max = 4;
@@ -15,6 +16,16 @@ export function overload(
   return `this machine is overloaded (load ${Math.round(load)} on ${plural(cpuCount, 'CPU')})`;
 }
 
-export function overloadNote(found: string | undefined): string | undefined {
+/** Errors of the operating system that a busy CPU cannot cause, by their codes and as other programs print them. */
+const resourceError =
+  /\b(?:ENOSPC|EDQUOT|EROFS|EFBIG|EIO|EMFILE|ENFILE)\b|no space left on device|disk quota exceeded|read-only file system|too many open files/i;
+
+/** Undefined if a problem already shows its cause. */
+export function overloadNote(
+  found: string | undefined,
+  problems: readonly HarnessProblem[] = [],
+): string | undefined {
+  const texts = problems.flatMap(({ message, log = [] }) => [message, ...log]);
+  if (texts.some((text) => resourceError.test(text))) return undefined;
   return found && `${found}, which may be the cause; stop other processes, or use fewer --nodes or --env sim`;
 }
