@@ -69,12 +69,12 @@ export class TcpStreams {
     }
   }
 
-  #open(time: number, caller: NodeName, callee: NodeName, { seq, ack }: Segment): Connection {
+  #open(time: number, caller: NodeName, callee: NodeName, { seq, ack, sourcePort }: Segment): Connection {
     const number = this.#openedCount++;
     if (this.#openedCount - this.#forgottenCount > maxConnections)
       this.#emit({ kind: 'gap', reason: 'the nodes opened more connections than could be tracked' });
     const open = (id: number, from: NodeName, to: NodeName, firstSeq: number): Stream => {
-      this.#emit({ kind: 'open', stream: id, from, to });
+      this.#emit({ kind: 'open', stream: id, from, to, port: sourcePort });
       return { id, from, firstSeq, reassembly: new Reassembly(), size: undefined };
     };
     return {

@@ -16,7 +16,14 @@ import type { NodeName } from '../api/node.ts';
  */
 export type TrafficEvent =
   /** Precedes the stream's other events. The stream belongs to the process that `from` runs at that moment. */
-  | { readonly kind: 'open'; readonly stream: number; readonly from: NodeName; readonly to: NodeName }
+  | {
+      readonly kind: 'open';
+      readonly stream: number;
+      readonly from: NodeName;
+      readonly to: NodeName;
+      /** The port that accepted the connection. */
+      readonly port: number;
+    }
   | { readonly kind: 'send'; readonly time: number; readonly stream: number; readonly bytes: Buffer }
   /** The next `size` bytes of the stream have arrived. */
   | { readonly kind: 'deliver'; readonly time: number; readonly stream: number; readonly size: number }
@@ -28,6 +35,8 @@ export type TrafficEvent =
       readonly datagram: number;
       readonly from: NodeName;
       readonly to: NodeName;
+      /** The receiver's port, if the network has ports. */
+      readonly port?: number;
       readonly bytes: Buffer;
     }
   | { readonly kind: 'deliver-datagram'; readonly time: number; readonly datagram: number }

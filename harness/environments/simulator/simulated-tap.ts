@@ -17,6 +17,7 @@ interface TapRecord {
   readonly size: number;
   readonly from: NodeName;
   readonly to: NodeName;
+  readonly port: number;
   /** Empty unless they are sent. */
   readonly bytes: Buffer;
 }
@@ -82,6 +83,7 @@ export class SimulatedTap implements TrafficTap {
         // The controller is machine 0.
         from: this.#nodes[records.readUInt16LE(at + 18) - 1] ?? '',
         to: this.#nodes[records.readUInt16LE(at + 20) - 1] ?? '',
+        port: records.readUInt16LE(at + 22),
         bytes: records.subarray(at + headerBytes, end),
       });
       this.#events.push(...events);
@@ -89,21 +91,21 @@ export class SimulatedTap implements TrafficTap {
     }
   }
 
-  #eventsOf({ kind, time, number, size, from, to, bytes }: TapRecord): readonly TrafficEvent[] {
+  #eventsOf({ kind, time, number, size, from, to, port, bytes }: TapRecord): readonly TrafficEvent[] {
     switch (kind) {
       case 'send': {
         const sent = { kind, time, stream: number, bytes };
         if (this.#openStreams.has(number)) return [sent];
         // Nothing holds a stream's first bytes back, so their process is still the current one.
         this.#openStreams.add(number);
-        return [{ kind: 'open', stream: number, from, to }, sent];
+        return [{ kind: 'open', stream: number, from, to, port }, sent];
       }
       case 'deliver':
         return [{ kind, time, stream: number, size }];
       case 'close':
         return this.#openStreams.delete(number) ? [{ kind, stream: number }] : [];
       case 'send-datagram':
-        return [{ kind, time, datagram: number, from, to, bytes }];
+        return [{ kind, time, datagram: number, from, to, port, bytes }];
       case 'deliver-datagram':
         return [{ kind, time, datagram: number }];
       case 'overflow':

@@ -29,7 +29,7 @@ export class TrafficRecorder {
     if (this.maxBytes === 0) return [];
     this.onConnection?.(target);
     const number = this.#connections++;
-    return [this.#streamRecorder(2 * number), this.#streamRecorder(2 * number + 1)];
+    return [this.#streamRecorder(2 * number, target), this.#streamRecorder(2 * number + 1, target)];
   }
 
   noteStart(node: NodeName): void {
@@ -49,9 +49,9 @@ export class TrafficRecorder {
     };
   }
 
-  #streamRecorder(stream: number): StreamRecorder {
+  #streamRecorder(stream: number, { port }: Address): StreamRecorder {
     return {
-      open: ({ from, to }) => this.add({ kind: 'open', stream, from, to }),
+      open: ({ from, to }) => this.add({ kind: 'open', stream, from, to, port }),
       send: (bytes) => {
         this.#size += bytes.length;
         if (this.#size > this.maxBytes) return this.add(overflow);

@@ -14,7 +14,7 @@ enum { BACKLOG_BYTES = 4 << 20 };
 typedef struct {
   u64 time;
   uint32_t number, size;
-  uint16_t event, from, to, padding;
+  uint16_t event, from, to, port;
 } Record;
 
 static char *records;
@@ -39,14 +39,16 @@ static void append(const void *bytes, size_t size) {
   length += size;
 }
 
-void tapTraffic(TapEvent event, const Machine *from, const Machine *to, unsigned number, const void *bytes, size_t size) {
+void tapTraffic(TapEvent event, const Machine *from, const Machine *to, int port, unsigned number, const void *bytes,
+                size_t size) {
   if (limit == 0 || from == to || isControllerMachine(from) || isControllerMachine(to)) return;
   if (length > limit) {
     limit = 0;
     append(&(Record){.time = now(), .event = TAP_OVERFLOW}, sizeof(Record));
     return;
   }
-  const Record record = {now(), number, (uint32_t)size, (uint16_t)event, (uint16_t)from->number, (uint16_t)to->number, 0};
+  const Record record = {
+      now(), number, (uint32_t)size, (uint16_t)event, (uint16_t)from->number, (uint16_t)to->number, (uint16_t)port};
   const bool hadBacklog = length >= BACKLOG_BYTES;
   append(&record, sizeof record);
   if (bytes != NULL) append(bytes, size);

@@ -14,8 +14,9 @@ typedef enum { BYTES_SENT, BYTES_DELIVERED, STREAM_CLOSED, DATAGRAM_SENT, DATAGR
 void setTapLimit(size_t maxBytes);
 /** Sends SIGWINCH to `process` whenever a few megabytes are waiting. */
 void setTapListener(Process *process);
-/** `number` names one direction of a connection, or a datagram. `bytes` is NULL unless they are sent. */
-void tapTraffic(TapEvent event, const Machine *from, const Machine *to, unsigned number, const void *bytes, size_t size);
+/** `number` names one direction of a connection, or a datagram. Only a send has `bytes`, and the listener's `port`. */
+void tapTraffic(TapEvent event, const Machine *from, const Machine *to, int port, unsigned number, const void *bytes,
+                size_t size);
 /** Moves up to `size` bytes of the records to `to`, and returns how many. */
 int fetchTapped(char *to, int size);
 

@@ -124,8 +124,8 @@ void closeProxy(End *end) {
   close(end->proxy);
   end->proxy = -1;
   if (end->peer->proxy >= 0) return;
-  tapTraffic(STREAM_CLOSED, end->machine, end->peer->machine, (unsigned)numberOf(end), NULL, 0);
-  tapTraffic(STREAM_CLOSED, end->peer->machine, end->machine, (unsigned)numberOf(end->peer), NULL, 0);
+  tapTraffic(STREAM_CLOSED, end->machine, end->peer->machine, 0, (unsigned)numberOf(end), NULL, 0);
+  tapTraffic(STREAM_CLOSED, end->peer->machine, end->machine, 0, (unsigned)numberOf(end->peer), NULL, 0);
 }
 
 static void enqueue(u64 arrival, End *receiver, MessageKind kind, const void *bytes, size_t size) {
@@ -202,7 +202,7 @@ static bool deliverBytes(End *end, Message *message) {
     return true;
   }
   if (size > 0) {
-    tapTraffic(BYTES_DELIVERED, end->peer->machine, end->machine, (unsigned)numberOf(end->peer), NULL, (size_t)size);
+    tapTraffic(BYTES_DELIVERED, end->peer->machine, end->machine, 0, (unsigned)numberOf(end->peer), NULL, (size_t)size);
     noteReceipt(end->peer->machine, end->machine, (size_t)size);
     message->delivered += (size_t)size;
     end->peer->stalledSince = 0;
@@ -388,7 +388,8 @@ static void collectFrom(End *end) {
     trace("connection %d: %s sends %zd bytes %016llx", number, from->name, size,
           (unsigned long long)hashOf(bytes, (size_t)size));
     traceText(bytes, (size_t)size);
-    tapTraffic(BYTES_SENT, from, to, (unsigned)numberOf(end), bytes, (size_t)size);
+    const int port = end->connection->ends[SERVER].address.port;
+    tapTraffic(BYTES_SENT, from, to, port, (unsigned)numberOf(end), bytes, (size_t)size);
     enqueue(arrivalInStream(from, to, (size_t)size) + delayIfCaught(end), end->peer, BYTES, bytes, (size_t)size);
     expectAck(end, false);
     noticeSend(from, to);

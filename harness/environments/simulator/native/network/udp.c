@@ -105,7 +105,7 @@ static void deliver(void *subject, u64 detail) {
   const u64 choice = (u64)datagram->source.address << 16 | (u64)datagram->source.port;
   const int error = tryBoundSockets(datagram->to, INTERNET_DATAGRAMS, datagram->target, choice, sendToName, &delivery);
   if (error == 0) {
-    tapTraffic(DATAGRAM_DELIVERED, datagram->from, datagram->to, datagram->number, NULL, datagram->size);
+    tapTraffic(DATAGRAM_DELIVERED, datagram->from, datagram->to, 0, datagram->number, NULL, datagram->size);
     noteReceipt(datagram->from, datagram->to, datagram->size);
   }
   if (error == ECONNREFUSED && datagram->socket->peer.port == datagram->target.port &&
@@ -162,15 +162,15 @@ static long transmit(Thread *thread, Socket *socket, int borrowed, const Buffers
   trace("%s sends %zu bytes to %s:%d %016llx", from->name, size, to->name, target.port,
         (unsigned long long)hashOf(bytes, size));
   const u64 at = isDnsServer(target) ? now() + MILLISECONDS / 4 : arrivalOver(from, to, size);
-  if (isCut(from, to) || linkBetween(from, to)->rule.resets) return (long)size;
+  const bool isBlocked = isCut(from, to) || linkBetween(from, to)->rule.resets;
   Datagram envelope = {from, to, socket, {.size = sizeof envelope.replyTo.name}, source, target, 0, header, 0};
   getsockname(borrowed, (void *)&envelope.replyTo.name, &envelope.replyTo.size);
   size_t sent = 0;
   do { // An empty datagram is sent too.
     envelope.size = size - sent < segmentSize ? size - sent : segmentSize;
     envelope.number = datagramCount++;
-    tapTraffic(DATAGRAM_SENT, from, to, envelope.number, bytes + sent, envelope.size);
-    sendUnlessLost(&envelope, bytes + sent, at);
+    tapTraffic(DATAGRAM_SENT, from, to, target.port, envelope.number, bytes + sent, envelope.size);
+    if (!isBlocked) sendUnlessLost(&envelope, bytes + sent, at);
     sent += envelope.size;
   } while (sent < size);
   return (long)size;
