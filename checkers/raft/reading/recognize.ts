@@ -113,7 +113,7 @@ function searchBatch(
 }
 
 /** JSON in a string, or in base64, as Go encodes bytes. */
-function embeddedJson(text: string): Json | undefined {
+export function embeddedJson(text: string): Json | undefined {
   if (text.startsWith('{"')) return parseJson(text);
   return /^eyJ[A-Za-z\d+/]+={0,2}$/.test(text) && text.length % 4 === 0 ? parseJson(atob(text)) : undefined;
 }

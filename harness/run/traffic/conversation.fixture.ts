@@ -15,10 +15,14 @@ export type FoundOnSide = Found & { readonly side: Side };
 
 const noProject: Project = { directories: [] };
 
+/** Without framing, which has the bytes after a message only if they are in its chunk. */
 export function readConversation(conversation: Conversation, project = noProject): FoundOnSide[] {
   const reader = new ConnectionReader(protocols, project);
   return conversation.flatMap(([side, bytes]) =>
-    reader.push(side, bytes).map((found) => ({ side, ...found })),
+    reader.push(side, bytes).map((found) => {
+      const { framing: _, ...payload } = found.payload;
+      return { side, ...found, payload };
+    }),
   );
 }
 

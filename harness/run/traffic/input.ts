@@ -1,5 +1,6 @@
 // Lets a decoder read a stream as if it could block. A decoder is a generator, which yields when it needs more bytes. Pure.
 
+import type { Json } from '../../../checkers/json.ts';
 import { maxMessageBytes, type Payload, tooLarge, UnreadableError } from './payload.ts';
 
 export type Reading<Result = void> = Generator<void, Result, void>;
@@ -8,6 +9,8 @@ export type Reading<Result = void> = Generator<void, Result, void>;
 type Sink = (payload: Payload, end: number) => void;
 
 export class Input {
+  /** Added to the framing of each payload from now on. */
+  framing: Json | undefined;
   /** The unread bytes are those from `#start` to `#end`. Bytes before `#end` never change, so views of them stay valid. */
   #buffer: Buffer = Buffer.alloc(0);
   #start = 0;
@@ -36,6 +39,8 @@ export class Input {
    * byte first, since the receiver may act without it.
    */
   emit(payload: Payload, bytesAgo = 0): void {
+    if (this.framing !== undefined)
+      Object.assign(payload, { framing: { outer: this.framing, inner: payload.framing } });
     const after = this.available + bytesAgo;
     if (this.#target instanceof Input) this.#target.emit(payload, after);
     else this.#target(payload, this.#pushed - after);

@@ -10,13 +10,15 @@ export interface Obstacle {
   readonly remedy?: string;
 }
 
-/** One message, without its framing. */
+/** One message. */
 export interface Payload {
   /** Absent if it could not be read. */
   readonly json?: Json | undefined;
   readonly obstacle?: Obstacle;
   /** Text that may name its type: the path of its HTTP request, its RPC method, or the word before it. */
   readonly label?: string | undefined;
+  /** All else that came with it and may tell its receiver what it is, such as headers or a type byte. It is never saved. */
+  readonly framing?: Json | undefined;
   /** A request and its response have the same number within their connection. */
   readonly exchange?: { readonly number: number; readonly isResponse: boolean } | undefined;
 }

@@ -17,6 +17,8 @@ export interface Route {
   readonly incarnation: number;
   /** The number of the connection. Absent for a datagram. */
   readonly channel?: number;
+  /** The port that the connection or the datagram was addressed to. */
+  readonly port: number | undefined;
 }
 
 export interface TappedMessage {
@@ -62,7 +64,7 @@ export class TrafficReader {
         this.#starts.set(event.node, this.incarnationOf(event.node) + 1);
         return;
       case 'open':
-        return this.#open(event.stream, event.from, event.to);
+        return this.#open(event);
       case 'send':
         return this.#send(event.stream, event.bytes, event.time);
       case 'deliver':
@@ -80,11 +82,11 @@ export class TrafficReader {
     return this.#starts.get(node) ?? 0;
   }
 
-  #open(number: number, from: NodeName, to: NodeName): void {
+  #open({ stream: number, from, to, port }: Extract<TrafficEvent, { kind: 'open' }>): void {
     const project = this.#listener.projectOf(from, to);
     if (project === undefined) return;
     this.#streams.set(number, {
-      route: { from, to, incarnation: this.incarnationOf(from), channel: number >> 1 },
+      route: { from, to, port, incarnation: this.incarnationOf(from), channel: number >> 1 },
       reader: this.#streams.get(reverseOf(number))?.reader ?? new ConnectionReader(protocols, project),
       inFlight: [],
       delivered: 0,
@@ -123,9 +125,16 @@ export class TrafficReader {
     this.#streams.delete(reverseOf(number));
   }
 
-  #sendDatagram({ datagram, from, to, bytes, time }: Extract<TrafficEvent, { kind: 'send-datagram' }>): void {
+  #sendDatagram({
+    datagram,
+    from,
+    to,
+    port,
+    bytes,
+    time,
+  }: Extract<TrafficEvent, { kind: 'send-datagram' }>): void {
     if (this.#listener.projectOf(from, to) === undefined) return;
-    const route = { from, to, incarnation: this.incarnationOf(from) };
+    const route = { from, to, port, incarnation: this.incarnationOf(from) };
     this.#datagrams.set(
       datagram,
       payloadsIn(bytes).flatMap((payload) => this.#listener.onSend({ payload, route, protocol: json, time })),

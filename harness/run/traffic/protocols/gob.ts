@@ -19,15 +19,22 @@ function* readValues(input: Input): Reading {
       continue;
     }
     const { json } = yield* values.next();
-    const { method, number, isResponse, hasFailed } = header;
+    const { name, number, isResponse, hasFailed } = header;
     // The body after an error is a placeholder, which the caller discards.
     if (hasFailed) continue;
-    input.emit({ json, label: isResponse ? replyLabel(method) : method, exchange: { number, isResponse } });
+    const method = name.slice(name.lastIndexOf('.') + 1);
+    input.emit({
+      json,
+      label: isResponse ? replyLabel(method) : method,
+      framing: name,
+      exchange: { number, isResponse },
+    });
   }
 }
 
 interface RpcHeader {
-  readonly method: string;
+  /** The service and the method. */
+  readonly name: string;
   readonly number: number;
   readonly isResponse: boolean;
   readonly hasFailed: boolean;
@@ -40,5 +47,5 @@ function rpcHeaderOf(json: Json): RpcHeader | undefined {
   const isResponse = error !== undefined;
   // A store's own envelope may have the same names beside its body.
   if (Object.keys(json).length !== (isResponse ? 3 : 2)) return undefined;
-  return { method: name.slice(name.lastIndexOf('.') + 1), number, isResponse, hasFailed: Boolean(error) };
+  return { name, number, isResponse, hasFailed: Boolean(error) };
 }

@@ -7,6 +7,8 @@ export interface Headers {
   readonly path: string;
   readonly contentType: string;
   readonly encoding: string;
+  /** Every header, by its name. */
+  readonly all: Readonly<Record<string, string>>;
 }
 
 interface Header {
@@ -52,15 +54,14 @@ export class HeaderDecoder {
 
   /** Blocks refer to earlier ones, so all of them must be decoded, in order. */
   decode(block: Buffer): Headers {
-    const headers = { path: '', contentType: '', encoding: '' };
+    const all: Record<string, string> = {};
     if (block.length > 0) this.#bits.push(block);
     while (!this.#bits.isEmpty()) {
       const header = this.#next();
-      if (header?.name === ':path') headers.path = header.value;
-      if (header?.name === 'content-type') headers.contentType = header.value;
-      if (header?.name === 'grpc-encoding') headers.encoding = header.value;
+      if (header !== undefined) all[header.name] = header.value;
     }
-    return headers;
+    const { ':path': path = '', 'content-type': contentType = '', 'grpc-encoding': encoding = '' } = all;
+    return { path, contentType, encoding, all };
   }
 
   /** The first bit that is set tells the forms apart (RFC 7541, section 6). */

@@ -97,8 +97,11 @@ export class Http2Connection {
       });
     }
     const stream = this.#streams.get(streamId);
-    if (stream?.[side] === 'idle')
-      stream[side] = new Input((body) => stream.decode(body, side, headers), input);
+    if (stream?.[side] === 'idle') {
+      const body = new Input((bytes) => stream.decode(bytes, side, headers), input);
+      body.framing = headers.all;
+      stream[side] = body;
+    }
     if (frame.flags & frameFlags.endStream) this.#endBody(frame, side);
   }
 

@@ -49,6 +49,7 @@ export function httpDecoder(readMessage: MessageReader, tunnel: () => Decoder): 
       const request = { number, method, path };
       if (unanswered.push(request) > maxPipelinedRequests) throw new Error('too many requests');
       const headers = yield* readHeaders(input);
+      input.framing = { method, path, headers: Object.fromEntries(headers) };
       if (method === 'CONNECT') next = tunnel();
       else yield* withBody(input, { request, headers });
     }

@@ -10,6 +10,7 @@ import {
   tooDeep,
   tooLarge,
 } from '../../payload.ts';
+import { framingOf, withoutTerminator } from './framing.ts';
 
 /** A length prefix may contain a brace, but hardly a whole member name. */
 const objectStart = /\{\s{0,64}"[\w$@.:/-]{1,64}"\s{0,8}:/g;
@@ -24,6 +25,8 @@ const [quote, backslash, openingBrace, closingBrace, openingBracket, closingBrac
 /** An object that has begun. */
 interface OpenObject {
   readonly label: string;
+  /** The bytes before it. */
+  readonly prefix: string;
   /** Latin-1 text. */
   text: string;
   depth: number;
@@ -38,6 +41,7 @@ export class JsonScanner {
   /** The bytes after the last object, as far as they may still be its framing or the start of the next. */
   #between = '';
   #hasReportedBytes = false;
+  #isFirst = true;
   #object: OpenObject | undefined;
 
   /** `label` is put before each object's own. */
@@ -65,18 +69,20 @@ export class JsonScanner {
         const label = this.#label + labelIn(skipped);
         this.#object = {
           label,
+          prefix: this.#isFirst ? skipped : withoutTerminator(skipped),
           text: '',
           depth: 0,
           isInString: false,
           isEscaped: false,
           obstacle: undefined,
         };
+        this.#isFirst = false;
         at = start;
       }
       at = extend(this.#object, text, at);
       // An object that exceeds a limit may never end, so each of its pieces counts as unread.
       if (this.#object.depth === 0 || this.#object.obstacle !== undefined)
-        found.push({ payload: payloadOf(this.#object), end: at - carried });
+        found.push({ payload: payloadOf(this.#object, suffixAt(text, at)), end: at - carried });
       if (this.#object.depth === 0) this.#object = undefined;
     }
     return found;
@@ -108,10 +114,17 @@ function extend(object: OpenObject, text: string, from: number): number {
   return at;
 }
 
-function payloadOf({ text, label, obstacle }: OpenObject): Payload {
+/** The bytes that were written after an object. If another object follows, they count as its prefix. */
+function suffixAt(text: string, at: number): string {
+  return text.includes('{', at) ? '' : text.slice(at);
+}
+
+function payloadOf({ text, label, prefix, obstacle }: OpenObject, suffix: string): Payload {
   if (obstacle !== undefined) return { obstacle };
   const json = parseJson(/[\x80-\xff]/.test(text) ? Buffer.from(text, 'latin1').toString() : text);
-  return json === undefined ? { obstacle: notJson } : { json, label };
+  return json === undefined
+    ? { obstacle: notJson }
+    : { json, label, framing: framingOf(prefix, text.length, suffix) };
 }
 
 /** A word that comes before the object, as in `VOTE {…}` or `42["vote",{…}]`. */
