@@ -127,13 +127,13 @@ export class ElectionRules {
     const { leader, term, quorum, notBefore } = reign;
     const { dialect, doubts } = this.#knowledge;
     const ballots = [...this.#ballots.of(leader).values()];
-    const voteIn = ({ grants }: Ballot) => grants.find((grant) => mayGrant(grant, term, dialect));
+    const voteIn = ({ grants }: Ballot) => grants.find((grant) => mayGrant(grant, reign, dialect));
     const mayBeUnread = ({ unread, askedTerm, unreadBeforeGrant = -1 }: Ballot): boolean =>
       (askedTerm < term && unreadBeforeGrant > notBefore) ||
       (unread !== undefined && (unread.askedTerm >= term || unread.askedAt > notBefore));
     const lenient = { ...dialect, grantsWithOldTerm: dialect.mayGrantWithOldTerm };
     const mayHaveOldTerm = ({ grants, askedTerm, askedAt }: Ballot): boolean =>
-      askedTerm === term && grants.some((grant) => grant.number > askedAt && mayGrant(grant, term, lenient));
+      askedTerm === term && grants.some((grant) => grant.number > askedAt && mayGrant(grant, reign, lenient));
     const doubtful = ballots.filter(
       (ballot) => !voteIn(ballot) && (mayBeUnread(ballot) || mayHaveOldTerm(ballot)),
     );

@@ -3,6 +3,7 @@
 import type { Dialect } from '../dialect/dialect.ts';
 import type { VoteReply, VoteRequest } from '../events.ts';
 import type { MessageStep } from '../steps.ts';
+import type { Reign } from './knowledge.ts';
 
 /** Whether the message is marked, or all requests that it may answer are. */
 export function isPreVote({ message, answer: { requests } }: MessageStep): boolean {
@@ -29,10 +30,10 @@ export function grantedTerm(
   return term !== undefined && (message.term ?? term) <= term && requests.every(isForTerm) ? term : undefined;
 }
 
-/** Whether the reply may be a real vote in this term. */
+/** Whether the reply may be a real vote for this reign. */
 export function mayGrant(
   reply: MessageStep<VoteReply>,
-  term: number,
+  { term, notBefore }: Reign,
   { grantsWithOldTerm, hasUnmarkedPreVoteReplies }: Dialect,
 ): boolean {
   const {
@@ -45,10 +46,10 @@ export function mayGrant(
     requests.length === 0 || requests.some((request) => request.message.term === message.term);
   if (message.term !== undefined && (message.term > term || (hasOwnRequest && !grantsWithOldTerm)))
     return false;
-  return (
-    requests.length === 0 ||
-    requests.some(({ message: request }) => request.type === 'other' || request.term === term)
-  );
+  if (requests.some((request) => request.message.term === term)) return true;
+  // An unknown request may have been for any term that the candidate can have reached by then.
+  const mayBeUnknown = requests.length === 0 || requests.some((request) => request.message.type === 'other');
+  return mayBeUnknown && reply.number > notBefore;
 }
 
 export function voteRequests({ answer }: MessageStep): readonly MessageStep<VoteRequest>[] {

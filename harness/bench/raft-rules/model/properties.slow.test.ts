@@ -93,6 +93,10 @@ describe('the checker', { timeout }, () => {
     },
   );
 
+  it.each([9535, 16_093])('counts no grant for an unread request in much later terms, seed %i', (seed) => {
+    expect(keepsDoubtLocal(seed)).toBe('holds');
+  });
+
   it.each(bugNames)('finds %s, with and without habits', (bug) => {
     expect(firstSeedThatShows(bug, [], maxSearchSeed)).toBeDefined();
     // A short run deals the habits out among the bugs.
