@@ -2,17 +2,17 @@
 
 import { checkRaftInSlices, type RaftFindings } from './check-raft.ts';
 import type { ElectionHabits } from './dialect/election-habits.ts';
+import { ShapeSurvey } from './dialect/election-shape.ts';
 import type { RaftRecording } from './events.ts';
 import type { Breach } from './rule-names.ts';
 import type { Circumstances } from './rules/knowledge.ts';
-import type { Sliced } from './slices.ts';
+import { eventsPerSlice, type Sliced } from './slices.ts';
 
 /** Fewer say too little about the store's dialect. */
 const minMessages = 100;
-/** Until so many have been elected, the store may have any of the habits below. */
+/** Until so many have been elected, the store may have unmarked pre-votes, and any of the habits below. */
 const minLeaders = 5;
 const lenientElections: Partial<ElectionHabits> = {
-  hasUnmarkedPreVotes: true,
   preVotesForNextTerm: false,
   grantsWithOldTerm: true,
   mayGrantWithOldTerm: true,
@@ -35,12 +35,25 @@ export function* checkPrefix(
   const { breaches, messages, unreadKinds, cases } = findings;
   if (breaches.length === 0 || messages < minMessages || unreadKinds.length > 0)
     return { findings, settled: [] };
+  const hasUnmarkedPreVotes = yield* mayHavePreVotes(recording);
   const lenient = yield* checkRaftInSlices(recording, possible, (dialect) => ({
     ...dialect,
-    ...(cases['two-leaders'] < minLeaders && lenientElections),
+    ...(cases['two-leaders'] < minLeaders && { ...lenientElections, hasUnmarkedPreVotes }),
     // One such entry lowers the majorities of the whole run.
     hasConfigurationEntries: true,
   }));
   const settled = breaches.filter(({ rule }) => lenient.breaches.some((each) => each.rule === rule));
   return { findings, settled };
+}
+
+function* mayHavePreVotes({ events }: RaftRecording): Sliced<boolean> {
+  const survey = new ShapeSurvey();
+  const groups = new Set<string | undefined>();
+  let count = 0;
+  for (const event of events) {
+    survey.add(event);
+    if (event.kind === 'send' && event.message.type === 'vote') groups.add(event.message.group);
+    if (++count % eventsPerSlice === 0) yield;
+  }
+  return groups.size > 1 || !survey.rulesOutPreVotes;
 }

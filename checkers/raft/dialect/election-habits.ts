@@ -3,6 +3,7 @@
 import { DefaultMap } from '../collections.ts';
 import type { Append, RaftEvent, Transfer, VoteReply, VoteRequest } from '../events.ts';
 import { RoundSurvey } from './election-rounds.ts';
+import { ShapeSurvey } from './election-shape.ts';
 import { OldTermSurvey } from './old-term-grants.ts';
 import { Poll } from './poll.ts';
 
@@ -42,6 +43,7 @@ export class ElectionSurvey {
   readonly #nodes = new DefaultMap<string, NodeState>(() => ({
     campaigns: new DefaultMap<number, Campaign>(() => ({})),
   }));
+  readonly #shape = new ShapeSurvey();
   readonly #rounds = new RoundSurvey();
   readonly #nextTerm = new Poll();
   readonly #atVoters = new OldTermSurvey();
@@ -51,6 +53,7 @@ export class ElectionSurvey {
   #marksReplies = false;
 
   add(event: RaftEvent): void {
+    this.#shape.add(event);
     this.#rounds.add(event);
     const state = this.#nodes.of(event.node);
     if (event.kind === 'start') {
@@ -114,7 +117,8 @@ export class ElectionSurvey {
       ? this.#atVoters
       : this.#atCandidates;
     const asksTwice = this.#rounds.asksTwice || (grantsWithOldTerm && !this.#rounds.winsWithOldTermGrants);
-    const hasUnmarkedPreVotes = !this.#marksRequests && !this.#marksReplies && asksTwice;
+    const isSettled = this.#marksRequests || this.#marksReplies || this.#shape.rulesOutPreVotes;
+    const hasUnmarkedPreVotes = !isSettled && asksTwice;
     // A candidate's own record does not show which of its two rounds a reply belongs to.
     const mixesRounds = hasUnmarkedPreVotes && !this.#showsSentVotes;
     return {

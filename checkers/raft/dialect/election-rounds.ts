@@ -1,5 +1,6 @@
 // Whether candidates need two rounds of requests to win. That habit turns off the rules for single votes, so a bug must not pass for
 // it. A node that forgets its term repeats its requests after a restart, and a voter that forgets its vote grants a late request.
+// This guess counts only where shapes settle nothing: in message files, in recordings without shapes, and for several shapes.
 
 import { DefaultMap } from '../collections.ts';
 import { type RaftEvent, type Transfer, type VoteRequest } from '../events.ts';

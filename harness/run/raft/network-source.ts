@@ -9,6 +9,7 @@ import type { Project } from '../traffic/protocol.ts';
 import { type OnArrival, type TappedMessage, TrafficReader } from '../traffic/traffic-reader.ts';
 import { Exchanges } from './exchanges.ts';
 import { entryCount, type MessageSource, maxRecordedItems } from './message-source.ts';
+import { OriginalRequests } from './original-requests.ts';
 import type { EventLog } from './packing/event-log.ts';
 import { NetworkLog } from './packing/network-log.ts';
 import { type RaftRole, unrelated } from './read-message.ts';
@@ -32,6 +33,7 @@ export class NetworkSource implements MessageSource {
   readonly #roles: ReadonlyMap<NodeName, RaftRole>;
   readonly #reader: TrafficReader;
   readonly #exchanges = new Exchanges();
+  readonly #originals = new OriginalRequests();
   #log = new NetworkLog();
   readonly #rolesWithRaftTransport = new Set<RaftRole>();
   #items = 0;
@@ -92,7 +94,8 @@ export class NetworkSource implements MessageSource {
     });
   }
 
-  #messagesIn({ payload, route, protocol }: TappedMessage): readonly RaftMessage[] {
+  #messagesIn(tapped: TappedMessage): readonly RaftMessage[] {
+    const { payload, route, protocol } = tapped;
     const role = this.#roles.get(route.to);
     if (role === undefined) return [];
     if (role !== this.#roles.get(route.from)) return [unrelated];
@@ -101,7 +104,8 @@ export class NetworkSource implements MessageSource {
     else if (this.#rolesWithRaftTransport.has(role)) return [];
     if (this.obstacle === undefined || (this.obstacle.remedy === undefined && payload.obstacle?.remedy))
       this.obstacle = payload.obstacle;
-    return this.#exchanges.messagesIn(payload, route.channel, role).filter((each) => !('isTrivial' in each));
+    const messages = this.#exchanges.messagesIn(payload, route.channel, role);
+    return this.#originals.withShapes(messages, tapped, role).filter((each) => !('isTrivial' in each));
   }
 
   #noteRaftTransport(role: RaftRole): void {

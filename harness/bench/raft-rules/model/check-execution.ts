@@ -1,6 +1,7 @@
 // The only place where the model calls the checker.
 
 import { checkRaft } from '../../../../checkers/raft/check-raft.ts';
+import { VoteShapes } from '../../../../checkers/raft/dialect/vote-shapes.ts';
 import type { RaftEvent, RaftMessage } from '../../../../checkers/raft/events.ts';
 import type { RaftOverview } from '../../../../checkers/raft/overview/overview.ts';
 import { recognize } from '../../../../checkers/raft/reading/recognize.ts';
@@ -34,14 +35,16 @@ export function checkExecution(execution: Execution, spelling: Spelling, damage?
   return { execution, spelling, damage, sightings, events, breaches, overview };
 }
 
-export function withoutPreVoteMark(event: RaftEvent): RaftEvent {
-  if (event.kind === 'start' || !('isPreVote' in event.message)) return event;
-  const { isPreVote: _, ...message } = event.message;
+/** As in a recording of a version that compared no shapes. */
+export function withoutShape(event: RaftEvent): RaftEvent {
+  if (event.kind === 'start' || !('hasSoleShape' in event.message)) return event;
+  const { hasSoleShape: _, ...message } = event.message;
   return { ...event, message };
 }
 
 function eventsOf(sightings: readonly Sighting[], spelling: Spelling): RaftEvent[] {
   const sends = new Map<Frame, { message: RaftMessage; sentAs: number }>();
+  const shapes = new VoteShapes();
   return sightings.map((sighting, index): RaftEvent => {
     const { node } = sighting;
     const time = sighting.tick * tickNs;
@@ -56,7 +59,9 @@ function eventsOf(sightings: readonly Sighting[], spelling: Spelling): RaftEvent
     const channel = connection !== undefined && { channel: connection };
     const send = sends.get(frame);
     if (send !== undefined) return { kind, time, node, peer, ...send, ...channel };
-    const message = read(content);
+    const plain = read(content);
+    const message =
+      plain.type === 'vote' ? shapes.add(plain, { from: node, to: peer, content: { ...content } }) : plain;
     sends.set(frame, { message, sentAs: index });
     return { kind, time, node, peer, message, ...channel };
   });

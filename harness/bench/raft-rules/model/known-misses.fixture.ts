@@ -15,8 +15,6 @@ const heartbeatStartsReign =
   "A heartbeat with every field set is read as an append. It starts the leader's reign with the log of its vote request, which still has the entry, and the rule decides only once for each reign.";
 const entryMayBeCommitted =
   'An unreadable append to another node raises the highest index that may be committed, so that it covers the missing entry. The follower then receives an unrecognized message, such as a forwarded call, which may carry any committed entry.';
-const grantFitsLaterTerms =
-  "The leader's vote request in an earlier election is unreadable, so it may have been for any term. The grant that answers it then counts as a vote in later terms too, and completes the majority.";
 const entryMayBeCompacted =
   'Files without times are read one after another, so an early unreadable append may have told the follower a commit index from late in an earlier file. The follower may then have compacted the entry, which excuses its refusal.';
 
@@ -98,13 +96,6 @@ export const knownMisses: readonly KnownMiss[] = [
     reason: heartbeatStartsReign,
   },
   {
-    seed: 9535,
-    property: keepsDoubtLocal,
-    problem: 'hidden by earlier messages',
-    rule: 'leader-without-majority',
-    reason: grantFitsLaterTerms,
-  },
-  {
     seed: 11_618,
     property: keepsDoubtLocal,
     problem: 'hidden by earlier messages',
@@ -143,13 +134,6 @@ export const knownMisses: readonly KnownMiss[] = [
       "n2's refusal may only echo the request's term, unless the run shows that refusals carry their sender's term. Only n3's replies to n1 show that, and they no longer count once n3 has received an unreadable message from n1.",
   },
   {
-    seed: 16_093,
-    property: keepsDoubtLocal,
-    problem: 'hidden by earlier messages',
-    rule: 'leader-without-majority',
-    reason: grantFitsLaterTerms,
-  },
-  {
     seed: 16_722,
     property: findsBugInEverySpelling,
     problem: 'hidden by the spelling',
@@ -171,14 +155,6 @@ export const knownMisses: readonly KnownMiss[] = [
     rule: 'entries-forgotten',
     reason:
       'Refusals of acknowledged entries prove a loss only if at least half of them follow a restart or a shorter append. A heartbeat omits its commit index of 0, which is read as unknown, so n4 may have compacted the entry that it refuses. The count falls from 3 of 5 to 1 of 3.',
-  },
-  {
-    seed: 17_695,
-    property: keepsDoubtLocal,
-    problem: "hidden by other nodes' messages",
-    rule: 'vote-for-older-log',
-    reason:
-      "One of six elections looks like two rounds, because n2 repeats a request after its grant. An unreadable vote takes another election out of that count, and one in five suggests unmarked pre-votes. n3's vote may then be a pre-vote.",
   },
   {
     seed: 17_990,

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { settledInPrefixes } from '../../../../checkers/raft/prefixes.fixture.ts';
 import { Stream } from '../../../core/random.ts';
-import { checkExecution, withoutPreVoteMark } from './check-execution.ts';
+import { checkExecution } from './check-execution.ts';
 import { correctScenario } from './properties.ts';
 import { execute } from './raft/cluster.ts';
 import { drawDamage } from './wire/damage.ts';
-import { drawSpelling, fullSpelling } from './wire/spellings.ts';
+import { drawSpelling, unmarkedSpelling } from './wire/spellings.ts';
 
 const isLong = process.env['FAULTLINE_LONG'] === '1';
 const seeds = Array.from({ length: isLong ? 500 : 15 }, (_, index) => index + 1);
@@ -27,9 +27,7 @@ it.each(seeds)('no prefix convicts a correct model in a drawn spelling, seed %i'
 it.each([...new Set([...seeds, ...misleadingSeeds])])(
   'nor one whose pre-votes have no mark, seed %i',
   (seed) => {
-    const events = checkExecution(execute(correctScenario(seed)), fullSpelling).events.map(
-      withoutPreVoteMark,
-    );
+    const { events } = checkExecution(execute(correctScenario(seed)), unmarkedSpelling(seed));
     expect(settledInPrefixes({ source: 'network', events })).toEqual([]);
   },
 );

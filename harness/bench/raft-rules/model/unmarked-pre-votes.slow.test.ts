@@ -1,19 +1,28 @@
 import { expect, it } from 'vitest';
 import { checkRaft } from '../../../../checkers/raft/check-raft.ts';
+import { ShapeSurvey } from '../../../../checkers/raft/dialect/election-shape.ts';
 import { undisturbed } from '../../../../checkers/raft/rules/knowledge.ts';
-import { checkExecution, withoutPreVoteMark } from './check-execution.ts';
+import { checkExecution, withoutShape } from './check-execution.ts';
 import { correctScenario } from './properties.ts';
 import { execute } from './raft/cluster.ts';
 import { usesPreVotes } from './raft/habits.ts';
-import { fullSpelling } from './wire/spellings.ts';
+import { unmarkedSpelling } from './wire/spellings.ts';
 
 /** Votes carry the voter's earlier term, and repeated pre-votes in the current term far outnumber them. */
 const rareSeeds = [305, 1658];
 const scenarios = [...Array.from({ length: 40 }, (_, index) => index + 1), ...rareSeeds].map(correctScenario);
 
 it.each(scenarios)('tells without marks whether a correct model has pre-votes, seed $seed', (scenario) => {
-  const events = checkExecution(execute(scenario), fullSpelling).events.map(withoutPreVoteMark);
-  const { breaches, doubts } = checkRaft({ source: 'network', events }, { ...undisturbed, firstFaultAt: 0 });
-  expect(breaches).toEqual([]);
-  expect(doubts.some(({ what }) => what === 'single votes')).toBe(usesPreVotes(scenario.habits));
+  const recorded = checkExecution(execute(scenario), unmarkedSpelling(scenario.seed)).events;
+  const survey = new ShapeSurvey();
+  for (const event of recorded) survey.add(event);
+  expect(survey.rulesOutPreVotes).toBe(!usesPreVotes(scenario.habits));
+  for (const events of [recorded, recorded.map(withoutShape)]) {
+    const { breaches, doubts } = checkRaft(
+      { source: 'network', events },
+      { ...undisturbed, firstFaultAt: 0 },
+    );
+    expect(breaches).toEqual([]);
+    expect(doubts.some(({ what }) => what === 'single votes')).toBe(usesPreVotes(scenario.habits));
+  }
 });

@@ -3,7 +3,7 @@
 import type { Json } from '../../../../../checkers/json.ts';
 import { bootstrapEntry, type Entry } from '../raft/log.ts';
 import type { FollowerReply, Packet } from '../raft/messages.ts';
-import type { Spelling } from './spellings.ts';
+import type { PrivateMark, Spelling } from './spellings.ts';
 
 export type Members = Readonly<Record<string, Json | undefined>>;
 
@@ -12,8 +12,15 @@ export function membersOf(packet: Packet, spelling: Spelling): Members {
   return spelling.zeros === 'one-struct' ? Object.assign(emptyStruct(spelling), members) : members;
 }
 
+const privateMembers: Record<PrivateMark, (isPreVote: boolean) => Members> = {
+  flag: (isPreVote) => (isPreVote ? { dryRun: true } : {}),
+  number: (isPreVote) => ({ round: isPreVote ? 0 : 1 }),
+  word: (isPreVote) => ({ stage: isPreVote ? 'probe' : 'binding' }),
+};
+
 function ownMembers({ from, message }: Packet, spelling: Spelling): Members {
-  const preVoteMark = spelling.preVoteMark === 'member' && { preVote: true };
+  const { privateMark } = spelling;
+  const preVoteMark = spelling.preVoteMark === 'member' && privateMark === undefined && { preVote: true };
   switch (message.type) {
     case 'vote':
       return {
@@ -21,6 +28,7 @@ function ownMembers({ from, message }: Packet, spelling: Spelling): Members {
         lastLogIndex: message.last.index,
         lastLogTerm: message.last.term,
         ...(message.isPreVote && preVoteMark),
+        ...(privateMark && privateMembers[privateMark](message.isPreVote)),
       };
     case 'vote-reply':
       return {

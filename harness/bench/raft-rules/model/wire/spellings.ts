@@ -1,6 +1,6 @@
 // Ways to write down one execution. The first choice in each list is the paper's.
 
-import type { Random } from '../../../../core/random.ts';
+import { type Random, Stream } from '../../../../core/random.ts';
 import type { Scenario } from '../raft/cluster.ts';
 import { habitsWithMatchIndex } from '../raft/habits.ts';
 
@@ -58,7 +58,13 @@ const allChoices = { ...additions, ...obstacles, ...forms };
 type Choices = Readonly<Record<string, readonly unknown[]>>;
 type Chosen<Lists extends Choices> = { readonly [Name in keyof Lists]: Lists[Name][number] };
 
-export type Spelling = Chosen<typeof allChoices>;
+/** Ways to tell a voter of a pre-vote that mean nothing to the checker. Replies then have no mark. */
+const privateMarks = ['flag', 'number', 'word'] as const;
+
+export type PrivateMark = (typeof privateMarks)[number];
+
+/** A private mark replaces the member `preVote`. It is never drawn, since it hides bugs in votes. */
+export type Spelling = Chosen<typeof allChoices> & { readonly privateMark?: PrivateMark };
 
 function choose<Lists extends Choices>(
   lists: Lists,
@@ -77,6 +83,10 @@ export const fullSpelling: Spelling = {
   hasCommitIndex: true,
   hint: 'conflict-term',
 };
+
+export function unmarkedSpelling(seed: number): Spelling {
+  return { ...fullSpelling, privateMark: Stream.of(seed).fork('private mark').source().pick(privateMarks) };
+}
 
 export function drawSpelling(random: Random, scenario: Scenario): Spelling {
   return workable(
