@@ -10,6 +10,7 @@ import { type Breach, type RaftRuleName, raftRuleNames } from './rule-names.ts';
 import { type Circumstances, Knowledge, undisturbed } from './rules/knowledge.ts';
 import { type Situation, situationNames } from './situations.ts';
 import { runToEnd, type Sliced } from './slices.ts';
+import type { StaleSender } from './stale-senders.ts';
 import { walkInSlices } from './walk.ts';
 
 export type RaftFindings = {
@@ -33,6 +34,8 @@ export type RaftFindings = {
   readonly overview: RaftOverview;
   /** What the nodes sent each other during the stall that a check has found. */
   readonly stalls?: readonly { readonly check: string; readonly text: string }[];
+  /** The nodes that kept sending an old term after the last fault. */
+  readonly staleSenders?: readonly StaleSender[];
 };
 
 export function checkRaft(recording: RaftRecording, circumstances = undisturbed): RaftFindings {

@@ -55,6 +55,7 @@ import { judgeRecovery, type Recovery } from './recovery.ts';
 import { listedRefusals, refusalChecker, refusedCasCheck } from './refused-cas.ts';
 import { replicationGaps } from './replication-gaps.ts';
 import { internalChecks } from './signatures.ts';
+import { staleTermWarnings } from './stale-terms.ts';
 import { withActivity } from './stall-activity.ts';
 import { Timeline } from './timeline.ts';
 
@@ -180,6 +181,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const described = judgements.map((each) => withSizes(withActivity(each, checks.raftFindings), run));
   const result = addUpJudgements(described, [
     ...(raft.events ?? []),
+    ...staleTermWarnings(checks.raftFindings),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
     ...(idleReads.events ?? []),

@@ -24,6 +24,7 @@ import type { Ruling } from './excuses.ts';
 import { asOneCheck, excusedEvent, type Judgement, toleratedEvent, withItems } from './judgement.ts';
 import { idleRaftRules, raftDoubt, undeclaredRaft, unseenRaft } from './listed-excuses.ts';
 import { raftCheck } from './signatures.ts';
+import { withStaleSenders } from './stale-terms.ts';
 import { withStalls } from './stall-activity.ts';
 import { noMessagesText, unreadKindsText } from './unread-raft.ts';
 
@@ -32,7 +33,9 @@ export function raftFindingsOf(
   run: JudgedRun,
   statusLines: readonly StatusLine[] | undefined,
 ): RaftFindings | undefined {
-  return recording && withStalls(checkRaft(recording, circumstancesOf(run, statusLines)), recording, run);
+  if (recording === undefined) return undefined;
+  const findings = checkRaft(recording, circumstancesOf(run, statusLines));
+  return withStaleSenders(withStalls(findings, recording, run), recording, run);
 }
 
 interface RaftOutcome {
@@ -143,7 +146,12 @@ function raftWarnings(
 
 function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }: JudgedRun): CheckResult {
   const { messages, unreadKinds, breaches } = findings;
-  const { overview: _onlyForReports, stalls: _ofOtherChecks, ...published } = findings;
+  const {
+    overview: _onlyForReports,
+    stalls: _ofOtherChecks,
+    staleSenders: _warnings,
+    ...published
+  } = findings;
   const details = { ...published, doubts: findings.doubts.map(({ what, why }) => `${what}, since ${why}`) };
   const forbidden = breaches.filter(({ rule }) => !allow.includes(rule));
   if (forbidden.length > 0)

@@ -191,6 +191,18 @@ export const undeclaredRaft = {
   },
 } as const satisfies Excuse;
 
+export const staleTerm = {
+  id: 'stale-term',
+  level: 'warning',
+  effect: 'valid',
+  text: {
+    what: 'A node that keeps sending requests of an old term',
+    nodes: 'A Raft store',
+    howLong: 'The whole run. It is listed if it goes on for 5 s without a fault, and outlasts the last one.',
+    why: 'Raft is safe under any delay.',
+  },
+} as const satisfies Excuse;
+
 export const unseenRaft = {
   id: 'unseen-raft',
   level: 'warning',
@@ -338,6 +350,7 @@ export const listedExcuses = [
   majorityOutage,
   unaimedFault,
   undeclaredRaft,
+  staleTerm,
   unseenRaft,
   idleRaftRules,
   raftDoubt,
