@@ -4,8 +4,8 @@
 import type { Json } from '../../json.ts';
 import { DefaultMap } from '../collections.ts';
 import type { VoteRequest } from '../events.ts';
+import { embeddedJson } from '../reading/embedded-json.ts';
 import { groupNames, idNames, normalizedName } from '../reading/members.ts';
-import { embeddedJson } from '../reading/recognize.ts';
 
 export interface OriginalRequest {
   readonly from: string;

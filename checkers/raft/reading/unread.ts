@@ -1,14 +1,14 @@
 // What is kept of JSON that was not understood: enough to say what it may have been, and to show a user how to map it.
 
 import { isJsonObject, type Json } from '../../json.ts';
-import type { OtherMessage } from '../events.ts';
+import type { OtherMessage, RaftMessage } from '../events.ts';
 import { readLabel } from './labels.ts';
 import { idNames, Members, normalizedName, opaqueNames, typeNames } from './members.ts';
 
 /** `original` is what the node sent, if `value` is the result of an adapter's mapping. */
 export function unreadMessage(value: Json, original = value): OtherMessage {
   const members = new Members('').with(isJsonObject(value) ? value : {});
-  if (isTrivial(value, members)) return { type: 'other', isUnrelated: true, isTrivial: true };
+  if (isTrivial(value, members)) return trivialMessage();
   const [term, id] = [members.number('term'), members.firstScalar(idNames)];
   return {
     type: 'other',
@@ -18,6 +18,19 @@ export function unreadMessage(value: Json, original = value): OtherMessage {
     ...(id !== undefined && (term !== undefined || /^\d{1,9}$/.test(id)) && { id }),
     outline: outlineOf(original),
   };
+}
+
+export function trivialMessage(): OtherMessage {
+  return { type: 'other', isUnrelated: true, isTrivial: true };
+}
+
+const otherNameForLog = /"(?!last_?log_?(?:index|term)")\w*(?:last|log)\w*":/i;
+
+/** The rules use what was read of such a message, but it does not count as understood. */
+export function isPartlyRead(message: RaftMessage): boolean {
+  if (message.type === 'vote')
+    return message.last === undefined && otherNameForLog.test(message.outline ?? '');
+  return message.type === 'append' && (message.hasUnreadEntries ?? message.mayHoldSnapshot ?? false);
 }
 
 /** It has a type that is not Raft's, and only short words, so it has no room for a term or an outcome. */
@@ -41,7 +54,7 @@ const envelopeNames = ['body', 'message', 'msg', 'params', 'args', 'request', 'r
 const maxDepth = 3;
 const maxMembers = 20;
 /** The names of members and types have no digits, unlike most keys and tokens. */
-const identifier = /^[a-z_$./-]{1,40}$/i;
+export const identifier = /^[a-z_$./-]{1,40}$/i;
 
 /** JSON with the same member names. Only the values that name a type are kept, and the others become 0, '' or false. */
 export function outlineOf(value: Json): string {
@@ -68,7 +81,7 @@ function mayBeMessage(value: Json | undefined, depth: number): boolean {
   if (typeof value !== 'object' || value === null || depth === 0) return false;
   const members = Object.entries(value).slice(0, maxMembers);
   return members.some(
-    ([name, member]) => /^(?:current_?)?term$|^type$/i.test(name) || mayBeMessage(member, depth - 1),
+    ([name, member]) => /term$|^(?:epoch|type)$/i.test(name) || mayBeMessage(member, depth - 1),
   );
 }
 

@@ -1,15 +1,13 @@
 // Reads the messages on the network, and gives a request and its response the same ID.
 
-import {
-  type Family,
-  familyOf,
-  isRequest,
-  type RaftMessage,
-  type RaftRequest,
-} from '../../../checkers/raft/events.ts';
+import { RecentMap } from '../../../checkers/raft/collections.ts';
+import { type Family, familyOf, isRequest, type RaftMessage } from '../../../checkers/raft/events.ts';
+import { RaftpbEvidence } from '../../../checkers/raft/reading/libraries/etcd.ts';
+import { labelPattern, methodOf } from '../../../checkers/raft/reading/origin.ts';
 import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
 import type { Payload } from '../traffic/payload.ts';
-import { isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
+import { Methods } from './methods.ts';
+import { type Delivery, isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
 
 /** A request that is lost never gets a response. */
 const maxOpenRequests = 10_000;
@@ -17,20 +15,49 @@ const maxOpenRequests = 10_000;
 const notJson: RaftMessage = { type: 'other', mayHoldEntries: true };
 
 export class Exchanges {
+  readonly methods = new Methods();
+  readonly #openMethods = new RecentMap<string, string>(maxOpenRequests);
   /** The requests with one message that have no response yet, oldest first. */
   readonly #open = new Map<string, RaftMessage>();
   /** The store posts its replies as requests of their own in these families, so a response is only a receipt. */
   readonly #postedReplies = new Set<Family>();
+  readonly #raftpb = new RaftpbEvidence();
 
   messagesIn(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
+    const messages = this.#read(payload, channel, role);
+    const method = this.#methodOf(payload, channel);
+    const isResponse = payload.exchange?.isResponse === true;
+    this.methods.add(method, payload.json, messages, isResponse);
+    return messages.map((message) => {
+      if (message.outline === undefined) return message;
+      const origin = { method, label: labelPattern(payload.label ?? ''), ...(isResponse && { isResponse }) };
+      return Object.assign({}, message, { origin });
+    });
+  }
+
+  /** A response has the method of its request. */
+  #methodOf({ json, label = '', requestPath = '', exchange }: Payload, channel: number | undefined): string {
+    if (exchange === undefined) return methodOf(json, label);
+    const id = `${channel}.${exchange.number}`;
+    if (exchange.isResponse) {
+      const method = this.#openMethods.get(id) ?? labelPattern(requestPath);
+      this.#openMethods.delete(id);
+      return method;
+    }
+    const method = methodOf(json, label);
+    this.#openMethods.set(id, method);
+    return method;
+  }
+
+  #read(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
     const { exchange } = payload;
-    if (exchange === undefined) return readPayload(payload, role, { channel });
+    if (exchange === undefined) return readPayload(payload, role, { channel, raftpb: this.#raftpb });
     const id = `${channel}.${exchange.number}`;
     return exchange.isResponse ? this.#inResponse(id, payload, role) : this.#inRequest(id, payload, role);
   }
 
   #inRequest(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
-    const messages = readPayload(payload, role);
+    const messages = readPayload(payload, role, { raftpb: this.#raftpb });
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
     // The response to a body with several requests may answer any of them.
@@ -41,9 +68,17 @@ export class Exchanges {
     return isRequest(only) || only.type === 'other' ? [withId(only, id)] : messages;
   }
 
+  /** etcd/raft has no calls, so a response is a receipt, or carries messages as a request does. */
+  #afterRaftpb(payload: Payload, role: RaftRole): readonly RaftMessage[] {
+    const messages = readPayload(payload, role, { raftpb: this.#raftpb });
+    return messages.filter((each) => each.type !== 'other' || each.mayHoldEntries);
+  }
+
   #inResponse(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
     const request = this.#open.get(id);
     this.#open.delete(id);
+    const mayBeRaftpb = request?.type !== 'other' || request.isTrivial;
+    if (this.#raftpb.isEstablished && mayBeRaftpb) return this.#afterRaftpb(payload, role);
     const messages = readResponse(payload, role, request);
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
@@ -74,7 +109,9 @@ function readResponse(
 function readPayload(
   { json, label }: Payload,
   role: RaftRole,
-  { request, channel }: { request?: RaftRequest; channel?: number | undefined } = {},
+  { request, channel, raftpb }: Delivery = {},
 ): readonly RaftMessage[] {
-  return json === undefined ? [notJson] : readMessages(json, { label, request, channel }, role).messages;
+  return json === undefined
+    ? [notJson]
+    : readMessages(json, { label, request, channel, raftpb }, role).messages;
 }

@@ -19,6 +19,8 @@ export interface Payload {
   readonly label?: string | undefined;
   /** All else that came with it and may tell its receiver what it is, such as headers or a type byte. It is never saved. */
   readonly framing?: Json | undefined;
+  /** In an HTTP response: the path of its request, which may have had no body. */
+  readonly requestPath?: string;
   /** A request and its response have the same number within their connection. */
   readonly exchange?: { readonly number: number; readonly isResponse: boolean } | undefined;
 }

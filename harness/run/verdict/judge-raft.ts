@@ -26,7 +26,7 @@ import { idleRaftRules, raftDoubt, undeclaredRaft, unseenRaft } from './listed-e
 import { raftCheck } from './signatures.ts';
 import { withStaleSenders } from './stale-terms.ts';
 import { withStalls } from './stall-activity.ts';
-import { noMessagesText, unreadKindsText } from './unread-raft.ts';
+import { noMessagesText, unreadKindsText, unreadMessagesText } from './unread-raft.ts';
 
 export function raftFindingsOf(
   recording: RaftRecording | undefined,
@@ -107,12 +107,12 @@ function inCases(count: number): ItemEvidence {
   return { count, unit: 'cases' };
 }
 
-const unreadDoubt = {
-  what: 'the messages that were not understood',
-  why: "they may be Raft's; map them with `raftMessage` in the adapter",
-};
-
-function gapsOf({ cases, doubts, unread }: RaftFindings, { plan }: JudgedRun): readonly ExcusedEvent[] {
+function gapsOf(findings: RaftFindings, { plan, raftObstacle }: JudgedRun): readonly ExcusedEvent[] {
+  const { cases, doubts, unread } = findings;
+  const unreadDoubt = {
+    what: 'the messages that were not understood',
+    why: unreadMessagesText(findings, raftObstacle),
+  };
   const idle = raftRuleNames.filter((name) => cases[name] === 0);
   const all = unread === 0 || plan.isKnownRaft ? doubts : [...doubts, unreadDoubt];
   return [
@@ -150,6 +150,7 @@ function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }
     overview: _onlyForReports,
     stalls: _ofOtherChecks,
     staleSenders: _warnings,
+    unreadExamples: _onlyForAdvice,
     ...published
   } = findings;
   const details = { ...published, doubts: findings.doubts.map(({ what, why }) => `${what}, since ${why}`) };
@@ -157,7 +158,7 @@ function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }
   if (forbidden.length > 0)
     return { ...invalidResult(forbidden), details: { ...details, breaches: forbidden } };
   if (unreadKinds.length > 0)
-    return { validity: 'unknown', summary: unreadKindsText(unreadKinds, raftObstacle), details };
+    return { validity: 'unknown', summary: unreadKindsText(findings, raftObstacle), details };
   const unchecked = `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`;
   if (messages === 0) return { validity: 'unknown', summary: unchecked, details };
   const allowed = allowedText(findings);
