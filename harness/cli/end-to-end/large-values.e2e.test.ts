@@ -60,6 +60,13 @@ describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {
     expect(sentence).toMatch(/^INVALID: n2 did not catch up.* MB were sent to it in vain/);
   });
 
+  it('leaves its follower unchecked if it is unreadable, and no append follows', async () => {
+    const { sentence, excused } = await test('resending', 'opaque', flags);
+    expect(sentence).toMatch(/^VALID/);
+    const event = excused?.find(({ excuse }) => excuse === 'unchecked-follower');
+    expect(event?.signature).toBe('whether n2 caught up after the last heal');
+  });
+
   it('is recorded although more is sent at once than the tap holds', async () => {
     const verdict = await test('resending', 'burst', flags);
     expect(verdict.sentence).toMatch(/^VALID/);

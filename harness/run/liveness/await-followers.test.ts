@@ -7,6 +7,7 @@ import { Timeline } from '../verdict/timeline.ts';
 import { awaitFollowers, type Followers } from './await-followers.ts';
 import { type FutileTraffic, futileRounds, isCutOffByLoop } from './futile-traffic.ts';
 import { positionsInMessages, positionsInStatus } from './positions.ts';
+import { lastSignOfLag } from './signs-of-lag.ts';
 
 const nemesis = (seconds: number, f: string, value: string | null = null) =>
   (['invoke', 'info'] as const).map(
@@ -27,7 +28,7 @@ const sending = (traffic: Partial<FutileTraffic>): Pick<Followers, 'trafficTo'> 
   trafficTo: () => ({ sentBytes: 0, snapshots: 0, refusals: 0, ...traffic }),
 });
 
-/** Returns the nodes that lag, and the second at which the wait ended. */
+/** Returns the nodes that lag or are unchecked, and the second at which the wait ended. */
 async function waitFor(
   followerAt: (seconds: number) => number | undefined,
   more: Partial<Followers> = {},
@@ -42,22 +43,23 @@ async function waitFor(
   };
   for (; now < 12e9; now += 1e9) await refresh();
   const timer = { now: () => now, sleep: async (ms: number) => void (now += ms * 1e6) };
-  const lagging = await awaitFollowers(
+  const atEnd = await awaitFollowers(
     {
       timeline,
       clock: timer,
       timer,
       finalTimeoutMs: 30_000,
       hasVirtualTime: true,
-      positions: () => ({ logs: positionsInStatus(samples) }),
+      positions: () => ({ source: 'status', logs: positionsInStatus(samples) }),
       refresh,
       ...sending({}),
+      lastSignOf: () => -Infinity,
       isGone: () => false,
       ...more,
     },
     new AbortController().signal,
   );
-  return { lagging, seconds: now / 1e9 };
+  return { ...atEnd, seconds: now / 1e9 };
 }
 
 it.each<[string, Partial<Followers>, number]>([
@@ -67,6 +69,7 @@ it.each<[string, Partial<Followers>, number]>([
 ])('waits for a frozen follower as for a replica: %s', async (_, more, seconds) => {
   expect(await waitFor(frozen, more)).toEqual({
     lagging: [{ node: 'n2', index: 50, owed: 100, waitedMs: 1000 * seconds }],
+    unchecked: [],
     seconds: 12 + seconds,
   });
 });
@@ -79,7 +82,7 @@ it.each<[string, Parameters<typeof waitFor>]>([
   ['has been removed', [frozen, { isGone: () => true }]],
   ['may count entries of its own', [frozen, {}, 'peer']],
 ])('does not wait for a node that %s', async (_, given) => {
-  expect(await waitFor(...given)).toEqual({ lagging: [], seconds: 12 });
+  expect(await waitFor(...given)).toEqual({ lagging: [], unchecked: [], seconds: 12 });
 });
 
 it.each<[string, (seconds: number) => number | undefined]>([
@@ -105,18 +108,48 @@ it('waits in full for a node that is sent less', async () => {
   expect((await waitFor(frozen, sending(traffic))).seconds).toBe(612);
 });
 
-it('keeps a node that no longer shows its position, as unseen', async () => {
-  const { lagging } = await waitFor((seconds) => (seconds < 20 ? frozen(seconds) : undefined));
-  expect(lagging).toMatchObject([{ node: 'n2', index: 50, unseen: 'it no longer showed its position' }]);
+it.each([
+  ['before the heal', 8, 42],
+  ['during the wait', 20, 612],
+])('leaves a node unchecked whose status loses its index %s', async (_, until, end) => {
+  const { seconds, ...atEnd } = await waitFor((time) => (time < until ? frozen(time) : undefined));
+  expect(atEnd).toEqual({ lagging: [], unchecked: [{ node: 'n2', source: 'status' }] });
+  expect(seconds).toBe(end);
+});
+
+it('waits for a status to show its index again', async () => {
+  const atEnd = await waitFor((seconds) => (seconds < 8 || seconds > 20 ? leaderAt(seconds) : undefined));
+  expect(atEnd).toMatchObject({ lagging: [], unchecked: [] });
+});
+
+it('expects no index of a former leader if only leaders show one', async () => {
+  const logs = [[{ node: 'n2', time: 1e9, index: 10, isCommitted: true, isLeading: true }]];
+  const atEnd = await waitFor(frozen, { positions: () => ({ source: 'status', logs }) });
+  expect(atEnd).toEqual({ lagging: [], unchecked: [], seconds: 12 });
 });
 
 /** Positions as messages show them, for `length` seconds. n2 acknowledges entries for the first `acknowledging` of them. */
 function recorded(length: number, acknowledging: number, cutOffReason?: string): Partial<Followers> {
   const log = Array.from({ length }, (_, seconds) => {
-    const leader = { node: 'n1', time: seconds * 1e9, index: leaderAt(seconds), isCommitted: true };
-    return seconds < acknowledging ? [leader, { ...leader, node: 'n2', isCommitted: false }] : [leader];
+    const leader = {
+      node: 'n1',
+      time: seconds * 1e9,
+      index: leaderAt(seconds),
+      isCommitted: true,
+      isLeading: true,
+    };
+    return seconds < acknowledging
+      ? [leader, { ...leader, node: 'n2', isCommitted: false, isLeading: false }]
+      : [leader];
   }).flat();
-  return { positions: () => ({ logs: [log], cutOffReason, isCutOffByLoop: cutOffReason !== undefined }) };
+  return {
+    positions: () => ({
+      source: 'messages',
+      logs: [log],
+      cutOffReason,
+      isCutOffByLoop: cutOffReason === overflow.reason,
+    }),
+  };
 }
 
 it.each([9, 13])('keeps a node that was behind when the tap overflowed after %i s', async (length) => {
@@ -125,6 +158,38 @@ it.each([9, 13])('keeps a node that was behind when the tap overflowed after %i 
     seconds: 12,
   });
   expect((await waitFor(frozen, recorded(length, length, overflow.reason))).lagging).toEqual([]);
+});
+
+it.each([
+  [20, { lagging: [], unchecked: [{ node: 'n2', source: 'messages' }] }],
+  [600, { lagging: [{ node: 'n2', unseen: 'it no longer showed its position' }], unchecked: [] }],
+])('weighs a silent node that was last sent its backlog after %i s', async (seconds, expected) => {
+  expect(await waitFor(frozen, { ...recorded(13, 6), lastSignOf: () => seconds * 1e9 })).toMatchObject(
+    expected,
+  );
+});
+
+it.each([
+  ['before the heal', 9, 9, ['n1', 'n2']],
+  ['before a node has had time to catch up', 13, 6, ['n2']],
+  ['after all have caught up', 13, 13, []],
+])(
+  'names the unchecked nodes if ordinary traffic fills the recording %s',
+  async (_, length, acknowledging, nodes) => {
+    const more = { ...recorded(length, acknowledging, reachedLimit), lastSignOf: () => (length - 1) * 1e9 };
+    expect(await waitFor(frozen, more)).toEqual({
+      lagging: [],
+      unchecked: nodes.map((node) => ({ node, source: 'messages', cutOffReason: reachedLimit })),
+      seconds: 12,
+    });
+  },
+);
+
+it('does not forget a former leader that has never acknowledged an entry', async () => {
+  const [log = []] = recorded(13, 13).positions?.().logs ?? [];
+  const logs = [log.map((each) => (each.isLeading && each.time < 6e9 ? { ...each, node: 'n3' } : each))];
+  const { unchecked } = await waitFor(frozen, { positions: () => ({ source: 'messages', logs }) });
+  expect(unchecked).toEqual([{ node: 'n3', source: 'messages' }]);
 });
 
 it('reports a node that answers nothing of what it is sent', async () => {
@@ -136,9 +201,12 @@ it.each([
   [6, ['n2']],
   [13, []],
 ])('uses the messages of a node whose status has lost its index (%i s)', async (seconds, nodes) => {
-  const logs = [[{ node: 'n2', time: 1e9, index: 10, isCommitted: true }]];
+  const logs = [[{ node: 'n2', time: 1e9, index: 10, isCommitted: true, isLeading: false }]];
   const fallback = recorded(13, seconds).positions as Followers['positions'];
-  const { lagging } = await waitFor(frozen, { positions: () => ({ logs, fallback }) });
+  const { lagging } = await waitFor(frozen, {
+    positions: () => ({ source: 'status', logs, fallback }),
+    lastSignOf: () => 600e9,
+  });
   expect(lagging.map(({ node }) => node)).toEqual(nodes);
 });
 
@@ -169,6 +237,20 @@ it('reads positions from what a follower acknowledges, and from what a leader co
     'n2 6',
     'n2 20',
   ]);
+});
+
+const campaign = (index: number) => exchange({ type: 'vote', term: 2, last: { index, term: 1 } }, false);
+
+it.each([
+  ['entries that it owes', append(9, true), 'n2', 1],
+  ['a snapshot', snapshot, 'n2', 1],
+  ['its campaign with a short log', campaign(9), 'n1', 1],
+  ['its campaign with a full log', campaign(10), 'n1', -Infinity],
+  ['later entries', append(10, true), 'n2', -Infinity],
+  ['a heartbeat', heartbeat, 'n2', -Infinity],
+  ['messages about others', [...snapshot, ...campaign(9)], 'n3', -Infinity],
+])('tells whether a node lags from %s', (_, events, node, time) => {
+  expect(lastSignOfLag(events, { node, owed: 10 })).toBe(time);
 });
 
 it('counts a snapshot as futile only if a refusal follows it', () => {

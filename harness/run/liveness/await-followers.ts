@@ -1,11 +1,18 @@
-// Waits at the end of a run for the nodes whose position is behind, and records those that stay there. The verdict is left to recovery.ts.
+// Waits at the end of a run for the nodes whose position is behind, and records those that stay there or cannot be seen.
 
 import { timedOutFinalPhase } from '../../../checkers/faults/final-timeout.ts';
 import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
-import type { LaggingFollower } from '../verdict/recorded-facts.ts';
+import type { LaggingFollower, UncheckedFollower } from '../verdict/recorded-facts.ts';
 import type { Timeline } from '../verdict/timeline.ts';
 import { type FutileTraffic, isLoop } from './futile-traffic.ts';
-import { type Lag, lagsAtCutOff, lagsIn } from './lagging-followers.ts';
+import {
+  type FaultTimes,
+  type Lag,
+  lagsAtCutOff,
+  lagsIn,
+  nodesUnshownSince,
+  showsFollowers,
+} from './lagging-followers.ts';
 import type { LogPositions } from './positions.ts';
 import { extendedWaitMs, repairFactors } from './replica-wait.ts';
 
@@ -13,7 +20,10 @@ const minPauseMs = 200;
 /** A pause, as a share of the wait so far. */
 const pauseShare = 1 / 5;
 
+const silence = 'it no longer showed its position';
+
 export interface SeenPositions {
+  readonly source: UncheckedFollower['source'];
   readonly logs: readonly LogPositions[];
   /** Why no further ones will be seen, as a clause. */
   readonly cutOffReason?: string | undefined;
@@ -32,64 +42,112 @@ export interface Followers {
   readonly systemCalls?: (() => number) | undefined;
   readonly positions: () => SeenPositions;
   readonly trafficTo: (node: string, since: number) => FutileTraffic;
+  /** When a message last implied that the node is behind. */
+  readonly lastSignOf: (lag: Lag) => number;
   /** Asks the nodes for their positions. */
   readonly refresh: () => Promise<void>;
   /** Whether waiting for the node is pointless, because it is down or need not come back. */
   readonly isGone: (node: string) => boolean;
 }
 
+export interface FollowersAtEnd {
+  readonly lagging: readonly LaggingFollower[];
+  readonly unchecked: readonly UncheckedFollower[];
+}
+
+/** A node that has not been seen to catch up. Its fact is final once no time is left. */
 interface Waited {
-  readonly fact: LaggingFollower;
+  readonly fact: LaggingFollower | UncheckedFollower;
   readonly leftMs: number;
 }
 
-/** The wait counts from the final phase or from a node's last advance, as a replica's does. Returns nothing if it is interrupted. */
-export async function awaitFollowers(
-  followers: Followers,
-  signal: AbortSignal,
-): Promise<readonly LaggingFollower[]> {
-  const { timeline, clock, timer, finalTimeoutMs, isGone } = followers;
-  if (timeline.healIndex === Infinity) return [];
+interface Wait extends Followers, FaultTimes {
+  readonly finalAt: number;
+  readonly waitMs: () => number;
+}
+
+/** The wait counts from the final phase or from a node's last advance, as a replica's does. Returns no node if it is interrupted. */
+export async function awaitFollowers(followers: Followers, signal: AbortSignal): Promise<FollowersAtEnd> {
+  const { timeline, clock, timer, isGone } = followers;
+  if (timeline.healIndex === Infinity) return factsOf([]);
   const healedAt = timeline.history.time(timeline.healIndex);
-  const times = { warmUpEndsAt: Math.min(timeline.timeOf('main'), healedAt), healedAt };
   const startedAt = clock.now();
-  const finalAt = Math.min(timeline.timeOf('final'), startedAt);
-  const waitMs = waitOf(followers);
-  const measure = ({ node, index, owed, advancedAt, seenAt }: Lag, cutOffReason?: string): Waited => {
-    const since = Math.max(finalAt, advancedAt);
-    const waitedMs = Math.floor((clock.now() - since) / nanosPerMs);
-    const fact = { node, index, owed, waitedMs };
-    if (cutOffReason !== undefined) return { fact: { ...fact, unseen: cutOffReason }, leftMs: 0 };
-    const traffic = followers.trafficTo(node, since);
-    if (isLoop(traffic, { owed, waitedMs, finalTimeoutMs }))
-      return { fact: { ...fact, ...traffic }, leftMs: 0 };
-    const isSilent = seenAt < (since + clock.now()) / 2;
-    return {
-      fact: isSilent ? { ...fact, unseen: 'it no longer showed its position' } : fact,
-      leftMs: waitMs() - waitedMs,
-    };
-  };
-  const lagsOf = ({ logs, cutOffReason, isCutOffByLoop, fallback }: SeenPositions): readonly Waited[] => {
-    const findLags = isCutOffByLoop ? lagsAtCutOff : lagsIn;
-    const lags = logs.flatMap((log) => findLags(log, times)).map((lag) => measure(lag, cutOffReason));
-    const unshown = nodesUnshownSince(logs, healedAt);
-    if (fallback === undefined || unshown.length === 0) return lags;
-    return [...lags, ...lagsOf(fallback()).filter(({ fact }) => unshown.includes(fact.node))];
+  const wait: Wait = {
+    ...followers,
+    warmUpEndsAt: Math.min(timeline.timeOf('main'), healedAt),
+    healedAt,
+    finalAt: Math.min(timeline.timeOf('final'), startedAt),
+    waitMs: waitOf(followers),
   };
   while (!signal.aborted) {
-    const lags = lagsOf(followers.positions()).filter(({ fact }) => !isGone(fact.node));
-    const leftMs = Math.max(0, ...lags.map((lag) => lag.leftMs));
-    if (leftMs === 0) return lags.map(({ fact }) => fact);
+    const open = openNodes(followers.positions(), wait).filter(({ fact }) => !isGone(fact.node));
+    const leftMs = Math.max(0, ...open.map((each) => each.leftMs));
+    if (leftMs === 0) return factsOf(open);
     const pauseMs = Math.max(minPauseMs, (pauseShare * (clock.now() - startedAt)) / nanosPerMs);
     await timer.sleep(Math.ceil(Math.min(pauseMs, leftMs)), signal);
     if (!signal.aborted) await followers.refresh();
   }
-  return [];
+  return factsOf([]);
 }
 
-function nodesUnshownSince(logs: readonly LogPositions[], since: number): readonly string[] {
-  const lastSeen = new Map(logs.flat().map(({ node, time }) => [node, time]));
-  return [...lastSeen].filter(([, time]) => time < since).map(([node]) => node);
+function factsOf(open: readonly Waited[]): FollowersAtEnd {
+  const facts = open.map(({ fact }) => fact);
+  return {
+    lagging: facts.filter((fact) => 'owed' in fact),
+    unchecked: facts.filter((fact) => 'source' in fact),
+  };
+}
+
+function openNodes(seen: SeenPositions, wait: Wait): readonly Waited[] {
+  const findLags = seen.isCutOffByLoop ? lagsAtCutOff : lagsIn;
+  const lags = seen.logs.flatMap((log) => findLags(log, wait));
+  const unshown = nodesUnshownSince(seen.logs, wait.healedAt).filter(
+    (node) => !lags.some((lag) => lag.node === node),
+  );
+  return [...lags.flatMap((lag) => weighLag(lag, seen, wait)), ...weighUnshown(unshown, seen, wait)];
+}
+
+/** A lag counts only if something still showed it late in the wait. Otherwise the node may have caught up unseen. */
+function weighLag(lag: Lag, seen: SeenPositions, wait: Wait): readonly Waited[] {
+  const { node, index, owed, advancedAt, seenAt } = lag;
+  const { cutOffReason, isCutOffByLoop } = seen;
+  const { finalTimeoutMs } = wait;
+  const since = Math.max(wait.finalAt, advancedAt);
+  const msUntil = (time: number): number => Math.floor((time - since) / nanosPerMs);
+  const waitedMs = msUntil(wait.clock.now());
+  const fact = { node, index, owed, waitedMs };
+  const leftMs = cutOffReason === undefined ? wait.waitMs() - waitedMs : 0;
+  if (cutOffReason === undefined) {
+    const traffic = wait.trafficTo(node, since);
+    if (isLoop(traffic, { owed, waitedMs, finalTimeoutMs }))
+      return [{ fact: { ...fact, ...traffic }, leftMs: 0 }];
+    if (leftMs > 0 || msUntil(seenAt) >= waitedMs / 2) return [{ fact, leftMs }];
+  }
+  const shownMs = msUntil(Math.max(seenAt, wait.lastSignOf(lag)));
+  if (isCutOffByLoop || shownMs >= Math.max(finalTimeoutMs, waitedMs / 2))
+    return [{ fact: { ...fact, unseen: cutOffReason ?? silence }, leftMs }];
+  return asUnchecked([node], seen, leftMs);
+}
+
+/** For nodes that have shown no position since the last heal. */
+function weighUnshown(nodes: readonly string[], seen: SeenPositions, wait: Wait): readonly Waited[] {
+  if (nodes.length === 0) return [];
+  // Idle nodes need not send anything.
+  if (seen.source === 'messages') return seen.cutOffReason === undefined ? [] : asUnchecked(nodes, seen, 0);
+  const fallback = seen.fallback?.();
+  if (fallback !== undefined && showsFollowers(fallback.logs))
+    return openNodes(fallback, wait).filter(({ fact }) => nodes.includes(fact.node));
+  // A node that has just restarted may need a moment to show its index again.
+  return asUnchecked(nodes, seen, wait.finalTimeoutMs - (wait.clock.now() - wait.finalAt) / nanosPerMs);
+}
+
+function asUnchecked(nodes: readonly string[], seen: SeenPositions, leftMs: number): readonly Waited[] {
+  const { logs, source, cutOffReason } = seen;
+  if (!showsFollowers(logs)) return [];
+  return nodes.map((node) => ({
+    fact: { node, source, ...(cutOffReason !== undefined && { cutOffReason }) },
+    leftMs,
+  }));
 }
 
 /** Returns a function that gives the length of the wait, which shrinks once the wait is no longer cheap. */

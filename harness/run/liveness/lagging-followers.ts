@@ -10,7 +10,7 @@ const usualLagMs = 900;
 const sampleDelayMs = 100;
 
 /** On the history's clock. */
-interface FaultTimes {
+export interface FaultTimes {
   readonly warmUpEndsAt: number;
   readonly healedAt: number;
 }
@@ -32,12 +32,13 @@ export function lagsIn(log: LogPositions, { warmUpEndsAt, healedAt }: FaultTimes
   const committed = maxCommitted(log, healedAt);
   // A failover may have discarded entries, which the workload's checker judges.
   const owed = Math.min(committed, maxIndex(lastPositions.filter(({ time }) => time >= healedAt)));
+  const hasAcknowledgments = log.some(({ isCommitted }) => !isCommitted);
   const lags: Lag[] = [];
   for (const [node, own] of byNode) {
     const before = own.filter(({ time }) => time < healedAt);
     const since = own.filter(({ time }) => time >= healedAt);
-    // A node that used to acknowledge entries is still where it last did. Some nodes show a position only while they lead.
-    const last = (before.some(({ isCommitted }) => !isCommitted) ? own : since).at(-1);
+    // Messages show a position whenever it changes, whereas an old status says nothing about the present.
+    const last = (hasAcknowledgments ? own : since).at(-1);
     const highest = Math.max(maxIndex(since), last?.index ?? 0);
     if (last === undefined || highest >= owed || !hasKeptUp(before, log, warmUpEndsAt)) continue;
     const advancedAt = since.find(({ index }) => index === highest)?.time ?? last.time;
@@ -50,6 +51,17 @@ export function lagsIn(log: LogPositions, { warmUpEndsAt, healedAt }: FaultTimes
 export function lagsAtCutOff(log: LogPositions, times: FaultTimes): readonly Lag[] {
   const endsAt = log.at(-1)?.time ?? 0;
   return lagsIn(log, { ...times, healedAt: Math.min(times.healedAt, endsAt - usualLagMs * nanosPerMs) });
+}
+
+/** In some stores, only the leader ever shows a position, so the silence of the others means nothing. */
+export function showsFollowers(logs: readonly LogPositions[]): boolean {
+  return logs.some((log) => log.some(({ isLeading }) => !isLeading));
+}
+
+/** The nodes that have shown a position, but only before that time. */
+export function nodesUnshownSince(logs: readonly LogPositions[], since: number): readonly string[] {
+  const byNode = groupBy(logs.flat(), ({ node }) => node);
+  return [...byNode].filter(([, own]) => own.every(({ time }) => time < since)).map(([node]) => node);
 }
 
 /** A witness never advances, and a delayed replica stays behind on purpose. A short warm-up may have too few samples to show an advance. */

@@ -14,6 +14,7 @@ export interface NodePosition {
   readonly index: number;
   /** Whether the entries up to this index are known to be committed. */
   readonly isCommitted: boolean;
+  readonly isLeading: boolean;
 }
 
 /** The positions in one log, in order of time. */
@@ -33,8 +34,11 @@ export function positionsInStatus(samples: readonly StatusSample[]): readonly Lo
       ? 'appliedIndex'
       : 'commitIndex';
     const positions: NodePosition[] = [];
-    for (const { node, time, [field]: index } of group)
-      if (index !== undefined) positions.push({ node, time, index, isCommitted: true });
+    for (const sample of group) {
+      const { node, time, [field]: index } = sample;
+      if (index !== undefined)
+        positions.push({ node, time, index, isCommitted: true, isLeading: isLeader(sample) });
+    }
     if (positions.length > 0) logs.push(positions);
   }
   return logs;
@@ -57,14 +61,14 @@ function positionsInGroup(): Visitor & { readonly positions: LogPositions } {
       const { commit = 0 } = step.message;
       if (commit <= 0) return;
       reached.set(node, Math.max(reached.get(node) ?? 0, commit));
-      positions.push({ node, time, index: commit, isCommitted: true });
+      positions.push({ node, time, index: commit, isCommitted: true, isLeading: true });
     } else if (is(step, 'send', 'append-reply')) {
       const acknowledged = maxAcknowledged(step, offered.get(node) ?? 0);
       // The reply to a bare heartbeat says nothing about the log.
       if (acknowledged === 0 && step.message.success !== false) return;
       const index = Math.max(reached.get(node) ?? 0, acknowledged);
       reached.set(node, index);
-      positions.push({ node, time, index, isCommitted: false });
+      positions.push({ node, time, index, isCommitted: false, isLeading: false });
     }
   }
   return { visit, positions };

@@ -12,6 +12,7 @@ import type { TestPlan } from '../test-plan.ts';
 import { awaitFollowers, type SeenPositions } from './await-followers.ts';
 import { futileRounds, isCutOffByLoop } from './futile-traffic.ts';
 import { positionsInMessages, positionsInStatus } from './positions.ts';
+import { lastSignOfLag } from './signs-of-lag.ts';
 
 interface Run {
   readonly plan: TestPlan;
@@ -41,18 +42,23 @@ export async function recordFollowers(
   const { hasVirtualTime } = traitsOf(environment);
   const inMessages = (): SeenPositions => {
     const recorded = recording();
-    if (recorded === undefined) return { logs: [] };
+    if (recorded === undefined) return { source: 'messages', logs: [] };
     const { events, cutOffReason } = recorded;
-    return { logs: positionsInMessages(events), cutOffReason, isCutOffByLoop: isCutOffByLoop(recorded) };
+    return {
+      source: 'messages',
+      logs: positionsInMessages(events),
+      cutOffReason,
+      isCutOffByLoop: isCutOffByLoop(recorded),
+    };
   };
   const positions = (): SeenPositions => {
     const logs = positionsInStatus(sampler?.samples ?? []);
-    return logs.length === 0 ? inMessages() : { logs, fallback: inMessages };
+    return logs.length === 0 ? inMessages() : { source: 'status', logs, fallback: inMessages };
   };
   const isBack = (node: string): boolean =>
     nodeReturns.some((seen) => seen.node === node && seen.state === 'back');
   state.observer.onWaitFor?.('followers to catch up');
-  const lagging = await awaitFollowers(
+  const { lagging, unchecked } = await awaitFollowers(
     {
       timeline,
       clock,
@@ -65,10 +71,12 @@ export async function recordFollowers(
         ...futileRounds(recording()?.events ?? [], node, since),
         sentBytes: declaresRaft === true ? raft.bytesSentTo(node, since) : 0,
       }),
+      lastSignOf: (lag) => lastSignOfLag(recording()?.events ?? [], lag),
       refresh: async () => sampler?.sampleAgain(),
       isGone: (node) => !isBack(node) || lifecycle.isGone(node),
     },
     state.ending,
   );
   if (lagging.length > 0) state.seen.laggingFollowers = lagging;
+  if (unchecked.length > 0) state.seen.uncheckedFollowers = unchecked;
 }

@@ -25,6 +25,7 @@ import type {
   LaggingFollower,
   NodeReturn,
   RecordedExit,
+  UncheckedFollower,
 } from '../verdict/recorded-facts.ts';
 import { reasonOf } from '../verdict/verdict-sentence.ts';
 import { fileInDirectory } from './file-in-directory.ts';
@@ -163,6 +164,7 @@ const runSchema = v.object({
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
   nodeReturns: v.exactOptional(listOf<NodeReturn>()),
   laggingFollowers: v.exactOptional(listOf<LaggingFollower>()),
+  uncheckedFollowers: v.exactOptional(listOf<UncheckedFollower>()),
   assertions: v.exactOptional(listOf<Assertion>()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),
   /** Only for the command that made the run. Any later one checks the messages by its own rules. */

@@ -57,6 +57,7 @@ import { replicationGaps } from './replication-gaps.ts';
 import { internalChecks } from './signatures.ts';
 import { withActivity } from './stall-activity.ts';
 import { Timeline } from './timeline.ts';
+import { uncheckedFollowers } from './unchecked-followers.ts';
 
 export interface RunChecks extends RecordedFacts {
   readonly plan: PlanSummary;
@@ -192,6 +193,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(failover.items.length === 0 ? replicationGaps(run) : []),
     ...eventsOfControl(run, judgements),
     ...idleReplicas(run, recovery.behind),
+    ...uncheckedFollowers(run, recovery.behind),
     ...excusedFailures(assertions),
   ]);
   return checks.verdictOnly === true

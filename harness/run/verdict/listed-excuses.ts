@@ -51,6 +51,18 @@ export const idleReplica = {
   },
 } as const satisfies Excuse;
 
+export const uncheckedFollower = {
+  id: 'unchecked-follower',
+  level: 'warning',
+  effect: 'valid',
+  text: {
+    what: 'A node that was not seen to catch up',
+    nodes: 'A node whose position in the log is no longer shown or recorded',
+    howLong: 'After the last heal, unless `unseen-follower` covers it',
+    why: 'Nothing shows that it stayed behind.',
+  },
+} as const satisfies Excuse;
+
 export const loggedException = {
   id: 'logged-exception',
   level: ({ exception }) =>
@@ -312,6 +324,7 @@ export const gapExcuses: readonly Excuse[] = [
   unaimedFault,
   unreadKeys,
   uncheckedLargeValues,
+  uncheckedFollower,
   recurringExits,
   turnedOff,
   unseenRaft,
@@ -330,6 +343,7 @@ export const listedExcuses = [
   unknownLeader,
   unreadKeys,
   uncheckedLargeValues,
+  uncheckedFollower,
   recurringExits,
   turnedOff,
   controlViolation,

@@ -117,23 +117,23 @@ const faultExcuses: readonly Excuse[] = [
   },
 ];
 
-export const outageExcuses = [
-  {
-    id: 'disturbed-follower',
-    level: 'detail',
-    text: {
-      what: 'A position in the log that stays behind',
-      nodes: 'A node that serves no stale reads, and that one of the rows from `allowed` to `clock` covers',
-      howLong: 'As long as that row says',
-      why: 'The cluster serves without it, and it may need an operator.',
-    },
-    outage(outage, run) {
-      if (outage.isFollower !== true) return false;
-      return faultExcuses
-        .map((row) => row.outage?.(outage, run))
-        .find((reason) => typeof reason === 'string');
-    },
+export const disturbedFollower = {
+  id: 'disturbed-follower',
+  level: 'detail',
+  text: {
+    what: 'A position in the log that stays behind',
+    nodes: 'A node that serves no stale reads, and that one of the rows from `allowed` to `clock` covers',
+    howLong: 'As long as that row says',
+    why: 'The cluster serves without it, and it may need an operator.',
   },
+  outage(outage, run) {
+    if (outage.isFollower !== true) return false;
+    return faultExcuses.map((row) => row.outage?.(outage, run)).find((reason) => typeof reason === 'string');
+  },
+} as const satisfies Excuse;
+
+export const outageExcuses = [
+  disturbedFollower,
   {
     id: 'slow-repair',
     level: 'detail',
@@ -156,7 +156,7 @@ export const outageExcuses = [
     text: {
       what: 'A position in the log that was behind when it was last seen',
       nodes: 'A node that no longer shows its position, or whose messages are no longer recorded',
-      howLong: 'From then on',
+      howLong: 'If messages still implied the lag late in the wait, or resending ended the recording',
       why: 'It may have caught up since.',
     },
     outage: ({ unseen }) =>

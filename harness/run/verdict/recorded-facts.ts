@@ -54,6 +54,15 @@ export interface LaggingFollower {
   readonly unseen?: string;
 }
 
+/** A node that was seen neither to catch up after the last heal, nor to stay behind. */
+export interface UncheckedFollower {
+  readonly node: NodeName;
+  /** What used to show its position. */
+  readonly source: 'status' | 'messages';
+  /** Why the recording of messages ended early, as a clause. */
+  readonly cutOffReason?: string;
+}
+
 export interface ForbiddenLine {
   readonly node: string;
   /** Relative to the run directory. */
@@ -111,6 +120,7 @@ export interface RecordedFacts {
   /** Absent if the run ended early, in the built-in simulator, and in runs of earlier versions. */
   readonly nodeReturns?: readonly NodeReturn[];
   readonly laggingFollowers?: readonly LaggingFollower[];
+  readonly uncheckedFollowers?: readonly UncheckedFollower[];
   /** By node, the nodes that it used at the end of the run. Absent: every node uses all others. */
   readonly usedNodes?: Readonly<Record<NodeName, readonly NodeName[]>>;
   /** The nodes that a crash had left down at the end of the run. */

@@ -2,8 +2,10 @@ import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { faultBands } from '../nemesis/registry.ts';
 import { judgedRun } from './check-run.ts';
+import { levelOf } from './excuses.ts';
 import type { JudgedPlan, RecordedFacts } from './recorded-facts.ts';
 import { judgeRecovery } from './recovery.ts';
+import { uncheckedFollowers } from './unchecked-followers.ts';
 
 const nemesis = (f: string, status: string, evidence = {}) => [
   { process: 'nemesis', f, time: 0, type: 'invoke' } as const,
@@ -134,4 +136,21 @@ it.each([
   const history = History.of(nemesis('kill', 'applied'));
   const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'] }, history, seen, false));
   expect(nodes?.items).toMatchObject([{ status, detail: expect.stringContaining(text) }]);
+});
+
+it.each<[string, string, Partial<JudgedPlan>, string[], string[]]>([
+  ['after a fault', 'kill', {}, [], ['n1 and n2']],
+  ['if one is known to be behind', 'kill', {}, ['n1'], ['n2']],
+  ['without faults', 'await-leader', {}, [], []],
+  ['if they need not catch up', 'kill', { allow: ['liveness'] }, [], []],
+])('the warning about unchecked followers %s', (_, call, more, behind, named) => {
+  const nodes = ['n1', 'n2'];
+  const seen: RecordedFacts = {
+    exits: [],
+    uncheckedFollowers: nodes.map((node) => ({ node, source: 'status' })),
+  };
+  const run = judgedRun({ ...plan, nodes, ...more }, History.of(nemesis(call, 'applied')), seen, false);
+  expect(uncheckedFollowers(run, behind).map((event) => [levelOf(event), event.signature])).toEqual(
+    named.map((names) => ['warning', `whether ${names} caught up after the last heal`]),
+  );
 });

@@ -80,6 +80,14 @@ it('convicts a follower that stayed behind', async () => {
   expect([conclusion, reason]).toEqual(['violation', expect.stringContaining('it stayed at index')]);
 });
 
+it('names a follower whose status lost its index', async () => {
+  const { conclusion, excused } = await verdictOf(
+    join(import.meta.dirname, 'testdata/unchecked-follower-run'),
+  );
+  expect(conclusion).toBe('valid');
+  expect(excused?.map(({ signature }) => signature)).toContain('whether n2 caught up after the last heal');
+});
+
 it('knows the HTTP statuses, the added warm-up and the misspelled field of a run', async () => {
   const { reason, excused } = await verdictOf(join(import.meta.dirname, 'testdata/ignored-status-run'));
   expect(reason).toMatch(/^the adapter may have ignored an error: .* HTTP 503; lost write on key k1000014/);

@@ -1,5 +1,7 @@
 // n1 leads for good, and sends an empty Raft entry for each write. A follower that has restarted needs a snapshot of 5 MB.
 // With the habit `drops`, it rejects each one for its size. With `burst`, it installs them, but the leader sends twenty at once.
+// With `opaque`, the snapshot is unreadable and arrives after the last write, and the leader sends no heartbeats.
+import { EventEmitter, once } from 'node:events';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,6 +10,7 @@ const [habit, name, listen, ...peers] = process.argv.slice(2);
 const [host, port] = listen.split(':');
 const term = 1;
 const values = new Map();
+const writes = new EventEmitter();
 let length = 0;
 let commit = 0;
 
@@ -21,7 +24,14 @@ async function requestVote(peer) {
   while (!(await call(peer, 'RequestVote', request).catch(() => false))) await sleep(100);
 }
 
+async function sendOpaqueSnapshot(peer) {
+  await sleep(15_000);
+  await fetch(`http://${peer}/blob`, { method: 'POST', body: Buffer.alloc(999, 200) });
+  return commit;
+}
+
 async function sendSnapshot(peer) {
+  if (habit === 'opaque') return sendOpaqueSnapshot(peer);
   const last = commit;
   const snapshot = { leaderId: name, lastIncludedIndex: last, lastIncludedTerm: term, data: 'x'.repeat(5e6) };
   await Promise.all(Array.from({ length: habit === 'burst' ? 20 : 1 }, () => call(peer, 'InstallSnapshot', snapshot)));
@@ -39,6 +49,7 @@ async function replicate(peer) {
   let match = 0;
   let needsSnapshot = false;
   for (;;) {
+    if (habit === 'opaque' && match === length) await once(writes, 'write');
     try {
       // The heartbeat fails while the follower is down.
       if (needsSnapshot) await sendEntries(peer, match, 0);
@@ -57,6 +68,7 @@ function answer(path, { key, value }) {
   if (path !== '/') return { term, success: true };
   if (value === undefined) return values.get(key) ?? null;
   values.set(key, value);
+  writes.emit('write');
   return ++length;
 }
 
@@ -64,6 +76,7 @@ createServer(async (request, response) => {
   const { url } = request;
   const isRejected = url === '/' ? name !== 'n1' : url === '/InstallSnapshot' && habit === 'drops';
   if (isRejected) request.resume().on('end', () => response.writeHead(url === '/' ? 421 : 413).end());
+  else if (url === '/blob') request.resume().on('end', () => response.end());
   else response.end(JSON.stringify(answer(url, await json(request))));
 }).listen(Number(port), host);
 if (name === 'n1') {
