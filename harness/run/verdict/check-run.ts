@@ -58,6 +58,7 @@ import { internalChecks } from './signatures.ts';
 import { staleTermWarnings } from './stale-terms.ts';
 import { withActivity } from './stall-activity.ts';
 import { Timeline } from './timeline.ts';
+import { uncheckedFollowers } from './unchecked-followers.ts';
 
 export interface RunChecks extends RecordedFacts {
   readonly plan: PlanSummary;
@@ -194,6 +195,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(failover.items.length === 0 ? replicationGaps(run) : []),
     ...eventsOfControl(run, judgements),
     ...idleReplicas(run, recovery.behind),
+    ...uncheckedFollowers(run, recovery.behind),
     ...excusedFailures(assertions),
   ]);
   return checks.verdictOnly === true
