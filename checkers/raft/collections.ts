@@ -56,14 +56,12 @@ export class IndexSet {
   size = 0;
   readonly #words = new Map<number, number>();
 
-  /** Returns whether the index is new. */
-  add(index: number): boolean {
+  add(index: number): void {
     const key = Math.floor(index / 32);
     const bit = 1 << (index - key * 32);
     const word = this.#words.get(key) ?? 0;
-    if ((word & bit) !== 0) return false;
+    if ((word & bit) !== 0) return;
     this.#words.set(key, word | bit);
     this.size++;
-    return true;
   }
 }

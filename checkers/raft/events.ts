@@ -47,6 +47,8 @@ export interface VoteRequest extends Addressed {
   readonly omitsIndex?: true;
   /** It names neither its type nor a candidate, like a refusal that gives the voter's log and omits `false`. */
   readonly isAnonymous?: true;
+  /** Its store asks only the voters of the candidate's configuration, and never a learner. */
+  readonly isForVoter?: true;
   /** All requests up to this one had one shape on the network. Never set in a node's own file, which may omit what tells them apart. */
   readonly hasSoleShape?: true;
   readonly isPreVote?: true;

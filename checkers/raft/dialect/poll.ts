@@ -9,6 +9,10 @@ export class Poll {
     if (isYes) this.#yes++;
   }
 
+  get isUnanimous(): boolean {
+    return this.reaches(1);
+  }
+
   /** False without any evidence. */
   reaches(share: number): boolean {
     return this.#yes > 0 && this.#yes >= share * this.#all;

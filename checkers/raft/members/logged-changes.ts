@@ -12,7 +12,8 @@ export interface LoggedChange extends Position {
 /** The entries that were made in one term. */
 class TermEntries {
   readonly read = new IndexSet();
-  readonly configurations: LoggedChange[] = [];
+  /** By index. */
+  readonly configurations = new Map<number, LoggedChange>();
   /** Undefined until an append shows the entry before it. */
   firstIndex: number | undefined;
   /** The highest index that any message has named. */
@@ -43,10 +44,11 @@ export class ChangeSurvey {
     for (const [i, { term, isConfiguration }] of entries.entries()) {
       const index = prev.index + 1 + i;
       const ofTerm = this.#name({ index, term: term || leaderTerm });
+      if (isConfiguration && !ofTerm.configurations.has(index))
+        ofTerm.configurations.set(index, { index, term: term || leaderTerm, time });
       if (term === 0) this.#hasUnreadEntries = true;
-      if (term === 0 || !ofTerm.read.add(index)) continue;
+      else ofTerm.read.add(index);
       if ((entries[i - 1] ?? prev).term < term) ofTerm.firstIndex ??= index;
-      if (isConfiguration) ofTerm.configurations.push({ index, term, time });
     }
   }
 
@@ -64,7 +66,7 @@ export class ChangeSurvey {
     // entry, in their first term or in all.
     let restatesMembers = true;
     for (const [term, entries] of terms.sort(([a], [b]) => a - b)) {
-      const configurations = entries.configurations.toSorted((a, b) => a.index - b.index);
+      const configurations = [...entries.configurations.values()].sort((a, b) => a.index - b.index);
       const beginsWithMembers = configurations.some(({ index }) => index === entries.firstIndex);
       if (changes.length > 0 || (entries.firstIndex !== undefined && !beginsWithMembers))
         restatesMembers = false;

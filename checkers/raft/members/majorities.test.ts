@@ -6,7 +6,7 @@ const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const configuration = { type: 'configuration' };
 
 /** Five nodes with one log, of which n1 leads term 1. */
-function fiveNodes() {
+function fiveNodes(votersOnly = false) {
   const nodes = network();
   const log: { term: number }[] = [];
   const requestedChanges: RequestedChange[] = [];
@@ -20,7 +20,8 @@ function fiveNodes() {
     elect(asked: string[], votes = asked.length) {
       [leader, term] = [asked[0] as string, term + 1];
       for (const [i, voter] of asked.entries())
-        if (i > 0) nodes.ask(leader, voter, term, [log.length, log.at(-1)?.term ?? 0], i < votes);
+        if (i > 0)
+          nodes.ask(leader, voter, term, [log.length, log.at(-1)?.term ?? 0], i < votes, { votersOnly });
     },
     commit(holders: string[], entry = {}) {
       const followers = holders.filter((node) => node !== leader);
@@ -100,8 +101,8 @@ describe('a requested change', () => {
     expect(c.findings().cases['leader-without-majority']).toBe(2);
   });
 
-  it('may bring nodes back as learners, until a candidate asks them', () => {
-    const c = fiveNodes();
+  it('may bring nodes back as learners, until an election shows that they vote', () => {
+    const c = fiveNodes(true);
     c.commit(all);
     c.request('n5', first(4));
     c.request('n4', first(3));
@@ -127,8 +128,8 @@ describe('a requested change', () => {
 });
 
 describe("a store's own change", () => {
-  function changed() {
-    const c = fiveNodes();
+  function changed(votersOnly = true) {
+    const c = fiveNodes(votersOnly);
     for (const entry of [{}, configuration, configuration, {}]) c.commit(all, entry);
     return c;
   }
@@ -146,6 +147,26 @@ describe("a store's own change", () => {
     c.elect(all, 2);
     c.commit(first(2));
     expect(c.rules()).toEqual(['leader-without-majority', 'commit-without-majority']);
+  });
+
+  it('leaves open whether the nodes that were asked are learners, until they campaign', () => {
+    const c = changed(false);
+    c.elect(all, 2);
+    for (let i = 0; i < 2; i++) c.commit(first(2));
+    expect(c.rules()).toEqual([]);
+    for (const candidate of ['n2', 'n3', 'n4', 'n5']) {
+      c.elect([candidate, ...all.filter((node) => node !== candidate)]);
+      for (let i = 0; i < 2; i++) c.commit(all);
+    }
+    c.commit(['n4', 'n5']);
+    expect(c.rules()).toEqual(['commit-without-majority']);
+  });
+
+  it('does not excuse a commit before the first one', () => {
+    const c = fiveNodes();
+    c.commit(first(2));
+    c.commit(all, configuration);
+    expect(c.rules()).toEqual(['commit-without-majority']);
   });
 
   it('does not let a leader commit alone', () => {

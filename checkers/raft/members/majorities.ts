@@ -2,6 +2,7 @@
 
 import type { Dialect } from '../dialect/dialect.ts';
 import { type Append, endOf, isOlder, type Position, type VoteRequest } from '../events.ts';
+import { voteRequests } from '../rules/votes.ts';
 import type { MessageStep, Step } from '../steps.ts';
 import type { LoggedChange } from './logged-changes.ts';
 import { isKnownToCover, type RequestedChange } from './requested-change.ts';
@@ -22,16 +23,21 @@ interface Candidacy {
   readonly term: number;
   readonly last: Position | undefined;
   readonly asked: Set<string>;
+  readonly asksOnlyVoters: boolean;
 }
 
 /** A store is assumed not to reduce its own voters to one, which would end its fault tolerance. */
 const minSelfMadeSize = 2;
 
 export class Majorities {
+  /** Nothing suggests a change, except that some entries were not read. */
+  readonly doubtsOnlyUnreadEntries: boolean;
   readonly #voters = new Voters();
   readonly #everVoting: ReadonlySet<string>;
   /** The store changes its members unasked after the cluster has started, or may have in entries that were not read. */
   readonly #changesItself: boolean;
+  /** Those of all requested changes. */
+  readonly #targets: ReadonlySet<string>;
   /** The changes that are still to come, last first. */
   readonly #requested: RequestedChange[];
   readonly #logged: LoggedChange[];
@@ -47,6 +53,8 @@ export class Majorities {
     const unasked = loggedChanges.filter(
       ({ time }) => time === undefined || !requested.some((change) => isKnownToCover(change, time)),
     );
+    this.doubtsOnlyUnreadEntries = requested.length === 0 && unasked.length > 0 && unasked.every(isUnread);
+    this.#targets = new Set(requested.flatMap(({ targets }) => targets));
     this.#everVoting = voters;
     this.#changesItself = unasked.some(({ time = 0 }) => time >= 0);
     this.#logged = (this.#changesItself ? loggedChanges : unasked).toReversed();
@@ -57,19 +65,54 @@ export class Majorities {
     this.#followRequests(step.time);
     if (step.kind === 'start') return;
     const { kind, node, peer, message } = step;
-    if (message.type !== 'vote' && !(message.type === 'vote-reply' && message.granted)) return;
-    const last = message.type === 'vote' ? message.last : undefined;
-    for (const each of [node, peer])
-      if (this.#everVoting.has(each)) this.#voters.addElector(each, message.term ?? Infinity, last);
-    if (message.type === 'vote' && kind === 'send' && !message.isPreVote) this.#addRequest(step, message);
+    const [sender, receiver] = kind === 'send' ? [node, peer] : [peer, node];
+    if (message.type === 'vote') {
+      // Some stores ask learners too. A node that votes later may be one now, if some change can promote it.
+      const isStatic = !this.#voters.haveChanged && this.#logged.length === 0 && !this.#targets.has(receiver);
+      const isTimely = !this.#isAhead(message);
+      this.#addParticipant(sender, message, isTimely);
+      this.#addParticipant(receiver, message, isTimely && (message.isForVoter ?? isStatic));
+      if (kind === 'send' && !message.isPreVote) this.#addRequest(step, message);
+    } else if (message.type === 'vote-reply' && message.granted) {
+      const requests = voteRequests(step);
+      const isTimely =
+        requests.length === 0
+          ? this.#logged.length === 0
+          : !requests.some((request) => this.#isAhead(request.message));
+      for (const each of [sender, receiver])
+        this.#addParticipant(each, message, isTimely && !this.#voters.haveChanged);
+    }
   }
 
-  #addRequest({ node, peer }: MessageStep, { term, last }: VoteRequest): void {
+  /** Whether its log may have a change that the steps have not reached, as when files are merged out of order. */
+  #isAhead({ last }: VoteRequest): boolean {
+    const next = this.#logged.at(-1);
+    return next !== undefined && last !== undefined && !isOlder(last, next);
+  }
+
+  #addParticipant(
+    node: string,
+    { term = Infinity, last }: Partial<Pick<VoteRequest, 'term' | 'last'>>,
+    isVoter: boolean,
+  ): void {
+    if (!this.#everVoting.has(node)) return;
+    if (isVoter) this.#voters.addElector(node, term, last);
+    // A request may leave a single voter among learners.
+    else if (this.#targets.size === 0) this.#voters.addBystander(node, term);
+  }
+
+  #addRequest({ node, peer }: MessageStep, { term, last, isForVoter }: VoteRequest): void {
     const known = this.candidacyOf(node, term);
     // With another log, it may have other members.
     const isSame = known !== undefined && known.last?.index === last?.index;
     if (isSame) known.asked.add(peer);
-    else this.#candidacies.set(node, { term, last, asked: new Set([node, peer]) });
+    else
+      this.#candidacies.set(node, {
+        term,
+        last,
+        asked: new Set([node, peer]),
+        asksOnlyVoters: isForVoter === true,
+      });
   }
 
   candidacyOf(node: string, term: number): Candidacy | undefined {
@@ -98,19 +141,23 @@ export class Majorities {
     const candidacy = this.candidacyOf(leader, term);
     this.#firstVoterCount ??= this.#voters.presumedIn(term).length;
     this.#latestTerm = Math.max(this.#latestTerm, term);
-    if (term > (this.#mandates.get(leader)?.term ?? -Infinity)) this.#mandates.set(leader, mandate);
     this.#beginLoggedChanges(term - 1);
+    if (term > (this.#mandates.get(leader)?.term ?? -Infinity)) this.#mandates.set(leader, mandate);
     this.#revise(mandate, this.#voters.isCurrent(candidacy?.last));
     mandate.minVotes = Math.max(mandate.quorum, this.#quorumOfAsked(candidacy));
-    // Nothing shows when the leader made such an entry, so all its commits are in doubt.
-    this.#beginLoggedChanges(term);
-    this.#revise(mandate, this.#voters.isCurrent(candidacy?.last));
+    // A leader may act on one change before it sends it. Only the first of a run cannot be the end of a joint configuration, which
+    // may remove several voters at once. With any other, all commits of the term are in doubt.
+    const isFirstChange = this.#changesItself && this.#lastLogged === undefined;
+    if (!isFirstChange || this.#logged.some((change) => change.term === term && isUnread(change)))
+      this.#beginLoggedChanges(term);
   }
 
   #beginLoggedChanges(maxTerm: number): void {
     while ((this.#logged.at(-1)?.term ?? Infinity) <= maxTerm) {
       this.#lastLogged = this.#logged.pop();
       this.#voters.beginOwnChange();
+      for (const mandate of this.#mandates.values())
+        if (mandate.term === this.#lastLogged?.term) this.#revise(mandate, false);
     }
   }
 
@@ -122,6 +169,8 @@ export class Majorities {
     committed: Position,
   ): void {
     if (mandate.term < this.#latestTerm) return;
+    const next = this.#logged.at(-1);
+    if (next !== undefined && !isOlder(last, next)) this.#beginLoggedChanges(mandate.term);
     if (this.#lastLogged === undefined || !isOlder(committed, this.#lastLogged))
       this.#voters.settle({ term: mandate.term, index: last.index });
     for (const node of [mandate.leader, peer])
@@ -146,18 +195,22 @@ export class Majorities {
     mandate.quorum = Math.max(quorum, majorityOf(minSize));
   }
 
-  /** A candidate asks the voters of its own configuration, whichever that is. Some stores also ask nodes that have left. */
+  /** While the members are in doubt, a candidate's requests show its own configuration. */
   #quorumOfAsked(candidacy: Candidacy | undefined): number {
     if (candidacy === undefined || !this.#voters.haveChanged) return 1;
-    const presumed = this.#voters.presumedIn(candidacy.term);
-    const asked = [...candidacy.asked].filter((node) => this.#everVoting.has(node));
-    const staying = asked.filter((node) => presumed.includes(node));
-    return this.#quorumOf(Math.max(staying.length, Math.min(asked.length, minSelfMadeSize)));
+    const { term, asked, asksOnlyVoters } = candidacy;
+    const votes = (node: string): boolean =>
+      asksOnlyVoters || (!this.#changesItself && this.#voters.hasStayed(node, term));
+    return this.#quorumOf([...asked].filter(votes).length);
   }
 
   #quorumOf(voterCount: number): number {
     return this.#changesItself ? jointMajorityOf(voterCount) : majorityOf(voterCount);
   }
+}
+
+function isUnread({ time }: LoggedChange): boolean {
+  return time === undefined;
 }
 
 function majorityOf(voterCount: number): number {

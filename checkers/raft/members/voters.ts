@@ -1,6 +1,6 @@
 // Which nodes vote. Configuration entries are not decoded, and a list of members may include learners, so only elections show that.
 //
-// A change puts every voter in doubt. The doubt about a node ends when a candidate that has applied the change asks for its vote.
+// A change puts every voter in doubt. The doubt about a node ends when an election under the new configuration shows that it votes.
 // After a change that the test requested, it is enough that the node was left alone, and that the leader still replicates to it.
 
 import { isOlder, type Position } from '../events.ts';
@@ -32,6 +32,12 @@ export class Voters {
     return nodesIn(this.#confirmed, term);
   }
 
+  /** Whether it was known to vote, and only requests for other nodes have changed the members since. */
+  hasStayed(node: string, term: number): boolean {
+    const since = this.#undisturbed.get(node) ?? this.#confirmed.get(node) ?? Infinity;
+    return since <= term && !this.#targets?.includes(node);
+  }
+
   isOutside(node: string): boolean {
     return this.#removed.get(node) === 'outside' && !this.#targets?.includes(node);
   }
@@ -42,7 +48,12 @@ export class Voters {
     return last !== undefined && last.index > (this.#settledAt.get(last.term) ?? Infinity);
   }
 
-  /** `last` is the end of the candidate's log, if the message gives it. */
+  /** The node was asked for its vote, or has granted it, as a learner may too. */
+  addBystander(node: string, term: number): void {
+    include(this.#presumed, node, term);
+  }
+
+  /** The node votes in the configuration of a candidate whose log ends with `last`, if the message gives that. */
   addElector(node: string, term: number, last: Position | undefined): void {
     const removal = this.#removed.get(node);
     if (removal !== undefined && !isAfter(last, removal)) return;

@@ -57,6 +57,7 @@ function voteOf(members: Members, term: number, label: Label): RaftRequest | und
     type: 'vote',
     term,
     ...(isPreVote(members, label) && { isPreVote: true }),
+    ...(members.get('votersonly') === true && { isForVoter: true }),
     ...(label.kind === undefined && !members.hasAny(candidateNames) && { isAnonymous: true }),
   };
   const last = positionOf(members, 'lastlogindex', 'lastlogterm');

@@ -107,7 +107,7 @@ export class CommitRules {
       return undefined;
     }
     const holders = this.#replicas.holders(reign, index, 'possible');
-    if (isJustified && entry.term === term)
+    if (isJustified && this.#isOwn(reign, entry))
       this.#knowledge.countMajority('commit-without-majority', reign, holders.length + 1);
     else this.#knowledge.count('commit-without-majority');
     const firstNew = this.#knowledge.entryOf(
@@ -130,6 +130,13 @@ export class CommitRules {
       ...finding('commit-without-majority', fact, causes, index),
       ...(holders.length > 0 && { fitsFewerMembers: true }),
     };
+  }
+
+  /** Whether only this leader can have counted its copies. */
+  #isOwn({ term }: Reign, entry: Position): boolean {
+    if (entry.term > 0) return entry.term === term;
+    const { reigns } = this.#knowledge.reignsIn(0, term - 1);
+    return reigns.every(({ last }) => last === undefined || last.index < entry.index);
   }
 
   /** Whether this leader or an earlier one had the right to commit the entry. */

@@ -148,6 +148,7 @@ export class ElectionRules {
     }
     if (votes >= quorum) {
       if (quorum > 1) this.#knowledge.countMajority('leader-without-majority', reign, votes);
+      else if (votes > 1) doubts.set('some elections', 'the members may have changed');
       const needsOwnVote = quorum > 1 && maxVotes === quorum;
       return (needsOwnVote ? this.#castVote(leader, term, { candidate: leader, at }) : undefined) ?? ofRivals;
     }

@@ -62,6 +62,9 @@ export function finding(
   return { rule, fact, causes, ...(index !== undefined && { index }) };
 }
 
+/** A breach, unless an entry that was not read explains it. */
+export const minorityDoubt = 'a decision by a minority';
+
 export class Knowledge {
   readonly dialect: Dialect;
   readonly source: RaftRecording['source'];
@@ -192,6 +195,11 @@ export class Knowledge {
   /** Counts a case in which the leader had so many nodes on its side, unless that is a majority only for some of its possible members. */
   countMajority(rule: RaftRuleName, reign: Reign, nodeCount: number): void {
     if (this.#majorities.isEnough(nodeCount, reign)) this.count(rule);
+    else if (this.#majorities.doubtsOnlyUnreadEntries)
+      this.doubts.set(
+        minorityDoubt,
+        `${reign.leader} had only ${nodeCount} nodes on its side in term ${reign.term}, but an unread entry may have changed the members`,
+      );
     else this.doubts.set('the exact size of a majority', 'the members may have changed');
   }
 

@@ -145,3 +145,18 @@ it('lists a broken rule as violated, or as allowed, and never as one without a c
   const others = judge(cluster().findings()).items.filter(({ name }) => name !== 'two-votes');
   expect(raftOmissions([...others, ...item()])[0]?.name).not.toContain('two-votes');
 });
+
+it.each([
+  [2, 'unknown'],
+  [3, 'valid'],
+])('with unread entries, a commit on %i of five nodes is %s', (copies, validity) => {
+  const c = network();
+  const followers = ['n2', 'n3', 'n4', 'n5'];
+  for (const node of followers) c.ask('n1', node, 1, [0, 0]);
+  for (const node of followers.slice(0, copies - 1)) {
+    c.send('n1', node, { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [[1, 'x']], leaderCommit: 0 });
+    c.send(node, 'n1', { term: 1, success: true });
+  }
+  c.send('n1', 'n2', { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [[1, 'y']], leaderCommit: 1 });
+  expect(judge(c.findings()).result.validity).toBe(validity);
+});

@@ -15,6 +15,7 @@ import {
   type RaftRuleName,
   raftRuleNames,
 } from '../../../checkers/raft/rule-names.ts';
+import { minorityDoubt } from '../../../checkers/raft/rules/knowledge.ts';
 import { situations } from '../../../checkers/raft/situations.ts';
 import { circumstancesOf } from '../raft/circumstances.ts';
 import { isHeldToRaft } from '../raft/raft-roles.ts';
@@ -159,6 +160,12 @@ function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }
     return { ...invalidResult(forbidden), details: { ...details, breaches: forbidden } };
   if (unreadKinds.length > 0)
     return { validity: 'unknown', summary: unreadKindsText(findings, raftObstacle), details };
+  const minority = findings.doubts.find(({ what }) => what === minorityDoubt);
+  const isAllowed = allow.some((rule) => rule.endsWith('-without-majority'));
+  if (minority && !isAllowed && findings.unreadExamples?.some(({ hasUnreadEntries }) => hasUnreadEntries)) {
+    const summary = `${minority.why}; map the entries with \`raftMessage\` in the adapter`;
+    return { validity: 'unknown', summary, details };
+  }
   const unchecked = `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`;
   if (messages === 0) return { validity: 'unknown', summary: unchecked, details };
   const allowed = allowedText(findings);

@@ -118,6 +118,7 @@ export function fromRaftpb(members: Members): JsonObject | undefined {
         lastLogIndex: index,
         lastLogTerm: logTerm,
         preVote: type === types.MsgPreVote,
+        votersOnly: true,
       };
     case types.MsgVoteResp:
     case types.MsgPreVoteResp:

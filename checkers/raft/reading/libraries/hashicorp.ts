@@ -75,7 +75,7 @@ function requestOf(members: Members, call: Call): JsonObject {
   if (call === 'InstallSnapshot')
     return { term, lastIncludedIndex: lastLogIndex, lastIncludedTerm: lastLogTerm };
   if (call !== 'AppendEntries')
-    return { term, lastLogIndex, lastLogTerm, preVote: call === 'RequestPreVote' };
+    return { term, lastLogIndex, lastLogTerm, preVote: call === 'RequestPreVote', votersOnly: true };
   return {
     term,
     prevLogIndex: number('prevlogentry'),

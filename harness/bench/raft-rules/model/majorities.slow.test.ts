@@ -25,7 +25,7 @@ describe.each<Bug>(['two-votes-elect', 'two-copies-commit'])('%s, after a config
     [['restates-members'], 0.9],
     [['changes-on-request'], 0.3],
     [['changes-on-request', 'joint-consensus', 'changes-when-applied'], 0.3],
-    [['changes-itself'], 0.05],
+    [['changes-itself', 'declares-voters'], 0.05],
   ])('is found with %j in more than %d of the runs', { timeout: 120_000 }, (habits, share) => {
     const affected = seeds.map((seed) => execute({ seed, habits, bug })).filter(strikesBetweenChanges);
     const found = affected.filter((execution) =>

@@ -45,7 +45,7 @@ test('skips the data of a snapshot, and a transfer of the leadership', () => {
 test('a reply with an error grants nothing', () => {
   const request = caller(`\x04${packed({ Addr: 'a', Term: 4, LastLogIndex: 1, LastLogTerm: 1 })}`);
   expect(messagesOf([request, callee(packed('failed') + packed({ Term: 4, Granted: true }))])).toEqual([
-    { term: 4, lastLogIndex: 1, lastLogTerm: 1, preVote: true },
+    { term: 4, lastLogIndex: 1, lastLogTerm: 1, preVote: true, votersOnly: true },
   ]);
 });
 

@@ -24,8 +24,13 @@ export function campaign(node: RaftNode, role: 'pre-candidate' | 'candidate'): v
 export function requestVotes(node: RaftNode): void {
   const isPreVote = node.role === 'pre-candidate';
   const term = isPreVote && !node.has('pre-votes-in-current-term') ? node.term + 1 : node.term;
-  for (const voter of votersOf(node.members))
-    if (!node.votes.has(voter)) node.send(voter, { type: 'vote', term, last: node.log.last, isPreVote });
+  const asksEveryone =
+    node.has('asks-everyone') &&
+    node.log.entries.slice(0, node.commit).some(({ command }) => command === 'change');
+  const votersOnly = node.has('declares-voters') && !node.has('asks-everyone');
+  for (const voter of asksEveryone ? node.world.names : votersOf(node.members))
+    if (!node.votes.has(voter))
+      node.send(voter, { type: 'vote', term, last: node.log.last, isPreVote, votersOnly });
 }
 
 export function handleVoteRequest(node: RaftNode, { from, call }: Packet, request: VoteRequest): void {

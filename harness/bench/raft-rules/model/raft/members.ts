@@ -28,6 +28,10 @@ export const memberHabitNames = [
   'restates-members',
   // An even number of voters, at which a single removal lowers the majority.
   'four-nodes',
+  // Stores with their own Raft: once the members have changed, a candidate asks every node, and counts only voters.
+  'asks-everyone',
+  // etcd, hashicorp: the requests are known to go only to voters.
+  'declares-voters',
 ] as const;
 
 export type MemberHabit = (typeof memberHabitNames)[number];

@@ -7,6 +7,7 @@ export interface VoteRequest {
   readonly term: number;
   readonly last: Position;
   readonly isPreVote: boolean;
+  readonly votersOnly: boolean;
 }
 
 export interface VoteReply {

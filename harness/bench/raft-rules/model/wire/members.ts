@@ -25,6 +25,7 @@ function ownMembers({ from, message }: Packet, spelling: Spelling): Members {
     case 'vote':
       return {
         candidateId: from,
+        ...(message.votersOnly && { votersOnly: true }),
         lastLogIndex: message.last.index,
         lastLogTerm: message.last.term,
         ...(message.isPreVote && preVoteMark),
