@@ -67,7 +67,7 @@ export function groupCheck(
   const views = new NodeViews(knowledge);
   const elections = new ElectionLog(knowledge, views);
   const situationOf = situationFinder(knowledge, views, commits);
-  const legibility = new Legibility(knowledge);
+  const legibility = new Legibility(knowledge, received);
   const severalGroups = new SeveralGroups(
     knowledge.source === 'network' ? knowledge.circumstances.firstFaultAt : -Infinity,
   );

@@ -4,6 +4,7 @@ import { type Append, hasEntries, isUnread, type RaftMessage } from './events.ts
 import { shapesOf, type UnreadExample } from './reading/shapes.ts';
 import { isPartlyRead } from './reading/unread.ts';
 import type { Knowledge } from './rules/knowledge.ts';
+import type { ReceivedEntries } from './rules/received-entries.ts';
 import type { MessageStep } from './steps.ts';
 
 /** Without any one of these, most rules have nothing to decide. */
@@ -24,6 +25,7 @@ export class Legibility {
   replies = 0;
   pairedReplies = 0;
   readonly #knowledge: Knowledge;
+  readonly #received: ReceivedEntries;
   #showsEntries = false;
   #showsCandidates = false;
   /** Undefined if it was an append. */
@@ -32,8 +34,9 @@ export class Legibility {
   #beginsWithLog = false;
   readonly #examples = new Map<string, UnreadExample>();
 
-  constructor(knowledge: Knowledge) {
+  constructor(knowledge: Knowledge, received: ReceivedEntries) {
     this.#knowledge = knowledge;
+    this.#received = received;
   }
 
   learn(step: MessageStep): void {
@@ -47,6 +50,7 @@ export class Legibility {
       this.replies++;
       if (step.answer.requests.length > 0) this.pairedReplies++;
     }
+    if (message.type === 'append-reply' && message.success) this.#noteUnreadSnapshot(step);
     this.#showsEntries ||= hasEntries(message);
     this.#showsCandidates ||= message.type === 'vote' && !message.isPreVote;
     if (message.type === 'append') {
@@ -54,6 +58,22 @@ export class Legibility {
         this.#beginsWithLog = (message.prev?.index ?? 0) > 0 || (message.commit ?? 0) > 0;
       this.#leader = node;
     } else if (this.#leader === undefined) this.#firstMessage ??= step;
+  }
+
+  /** An unknown part of an append matters only if a follower accepts a position that had never reached it. */
+  #noteUnreadSnapshot({ node, answer }: MessageStep): void {
+    const requests = answer.requests.map(({ message }) => message);
+    const [request] = requests;
+    if (request === undefined || isPartlyRead(request)) return;
+    if (!requests.every((each) => this.#needsUnreadSnapshot(node, each))) return;
+    this.understood--;
+    this.unread++;
+    this.#addExample(request);
+  }
+
+  #needsUnreadSnapshot(node: string, request: RaftMessage): boolean {
+    if (request.type !== 'append' || !request.mayHoldSnapshot || !request.prev?.term) return false;
+    return !this.#received.has(node, request.prev);
   }
 
   #addExample(message: RaftMessage): void {

@@ -4,7 +4,7 @@ import { outageWords } from '../../checkers/coverage/outages.ts';
 import { type ExcusedEvent, mostTellingFirst, timesText } from '../../checkers/excused-event.ts';
 import { plural } from '../../checkers/plural.ts';
 import { levelOf } from '../../harness/run/verdict/excuses.ts';
-import { gapExcuses } from '../../harness/run/verdict/listed-excuses.ts';
+import { gapExcuses, staleTerm } from '../../harness/run/verdict/listed-excuses.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 
 export interface ListedEvent extends ExcusedEvent {
@@ -17,8 +17,10 @@ export const excusedTitle = 'Excused';
 /** Such as `app exited with code 1: lost the database (3 times). Excused because it gave up during kill on db.` */
 export function excusedLine(event: ExcusedEvent): string {
   const { sentence, reason } = event;
+  // That sentence has its own count.
+  const times = event.excuse === staleTerm.id ? '' : ` (${timesText(event)})`;
   return safeLine(
-    `${shortened(sentence, 400).replace(/\.$/, '')} (${timesText(event)}). Excused because ${shortened(reason, 300)}.`,
+    `${shortened(sentence, 400).replace(/\.$/, '')}${times}. Excused because ${shortened(reason, 300)}.`,
   );
 }
 

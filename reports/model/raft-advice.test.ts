@@ -83,20 +83,51 @@ test.each<[string, string, Connection[], string[]]>([
     ['m.Vote.myTerm', 'm.VoteReply.myTerm', 'm.VoteReply.yes'],
   ],
   [
+    'a flag in a request that has a response',
+    'unknown',
+    [post(1, '/vote', { epoch: 1, ...last, dryRun: false }, granted), append],
+    ['m.epoch', 'm.dryRun'],
+  ],
+  [
+    'a flag beside a candidate',
+    'unknown',
+    [
+      line(1, { epoch: 1, candidate: 'n1', ...last, dryRun: false }),
+      line(2, { epoch: 1, candidate: 'n1', grant: true }),
+      append,
+    ],
+    ['m.epoch', 'm.dryRun', 'm.epoch', 'm.grant'],
+  ],
+  [
+    'keys in a path and in a map',
+    'valid',
+    [
+      vote,
+      append,
+      post(2, '/tenants/secret/users/a.secret', { term: 1, kv: { secret: 1, term: 1 } }, accepted),
+    ],
+    ['{}'],
+  ],
+  [
+    'a map of values with terms',
+    'valid',
+    [vote, append, post(2, '/sync', { kv: { secret: { term: 1 } } })],
+    ['{}'],
+  ],
+  [
     'entries as lists',
     'valid',
     [vote, post(1, '/append', { term: 1, ...prev, entries: [[1, 'secret']] }, accepted)],
     ['entry[0]'],
   ],
   [
-    'a snapshot in an append',
+    'a snapshot beside unread entries',
     'valid',
     [
       vote,
-      append,
-      post(1, '/append', { term: 1, ...prev, entries, snapshot: { index: 1, secret: 1 } }, accepted),
+      post(1, '/append', { term: 1, ...prev, entries: [[1]], snapshot: { index: 1, secret: 1 } }, accepted),
     ],
-    ['m.snapshot?.index'],
+    ['entry[0]', 'm.snapshot?.index'],
   ],
   [
     'a forwarded call with a term',

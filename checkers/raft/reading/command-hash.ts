@@ -54,14 +54,21 @@ const hex = /^[\da-f]{8}[\da-f]*$/i;
 const longToken = /^[\w+/-]{12}[\w+/-]*={0,2}$/;
 /** Raw bytes, or text with members of its own, as in EDN, XML or a form. */
 const structure = /[\p{Cc}{<&]/u;
+/** Bytes in base64 almost always have a capital letter, or a digit among the letters. */
+const wordOrNumber = /^[a-z_/-]*\d*$/;
+const uuid = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+const plainText = /^[\w .:=/-]+$/;
 /** Fewer cannot hold two members. */
 const minBytes = 4;
 
 function mayBeEncoded(value: Json): boolean {
   if (Array.isArray(value)) return value.length >= minBytes && (value as readonly Json[]).every(isByte);
   if (typeof value !== 'string') return false;
-  if (value.length % 4 === 0 && base64.test(value)) return true;
-  return hex.test(value) || longToken.test(value) || structure.test(value);
+  if (hex.test(value) || structure.test(value)) return true;
+  if (wordOrNumber.test(value) || uuid.test(value)) return false;
+  if (value.length % 4 !== 0 || !base64.test(value)) return longToken.test(value);
+  const decoded = atob(value);
+  return !plainText.test(decoded) || mayBeEncoded(decoded);
 }
 
 /** Java's bytes are signed. */

@@ -3,7 +3,15 @@
 import { parseJson } from '../../json.ts';
 import { groupNames, idNames, normalizedName, preVoteNames } from './members.ts';
 import { recognize } from './recognize.ts';
-import { isNamed, type Member, type Shape, type ShapeKind, shapesOf, type UnreadExample } from './shapes.ts';
+import {
+  isNamed,
+  isSpareFlag,
+  type Member,
+  type Shape,
+  type ShapeKind,
+  shapesOf,
+  type UnreadExample,
+} from './shapes.ts';
 
 const maxShapes = 10;
 
@@ -120,6 +128,7 @@ function resultOf(shape: Shape): string {
   if (shape.hasUnreadEntries || (kind === 'append' && values.get('term') === '…'))
     values.set('entries', `${values.get('entries')}?.map((entry) => ({ ...entry, term: … }))`);
   if (shape.mayHoldSnapshot) values.set('lastIncludedIndex', '…');
+  if (kind === 'vote request' && shape.members.some(isSpareFlag)) values.set('preVote', '…');
   for (const [name, ownNames] of Object.entries(keptNames)) {
     const value = valueNamed(shape, ownNames);
     if (value !== undefined) values.set(name, value);

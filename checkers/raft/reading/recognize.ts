@@ -61,7 +61,9 @@ function lacksMember(message: RaftMessage): boolean {
   if (message.type === 'append-reply') return message.success === undefined;
   if (message.type === 'vote') return message.omitsIndex ?? message.last === undefined;
   if (message.type !== 'append') return false;
-  return message.omitsIndex ?? (message.prev === undefined || isPartlyRead(message));
+  return (
+    message.omitsIndex ?? message.mayHoldSnapshot ?? (message.prev === undefined || isPartlyRead(message))
+  );
 }
 
 function search(

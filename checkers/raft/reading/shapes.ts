@@ -32,14 +32,22 @@ export interface Shape extends UnreadExample {
 /** Examples that differ only in omitted members become one shape, if their method or their type says that they are one. */
 export function shapesOf(examples: readonly UnreadExample[]): readonly Shape[] {
   const shapes = new Map<string, Shape>();
+  const calls = new Set(examples.filter(isAnswer).map(({ origin }) => origin?.method));
   for (const example of examples) {
+    const isCall = calls.has(example.origin?.method);
     const members = membersOf(parseJson(example.outline), '');
-    const key = keyOf(shapeOf(example, members));
+    const key = keyOf(shapeOf(example, members, isCall));
     const known = shapes.get(key);
     const byPath = new Map([...(known?.members ?? []), ...members].map((member) => [member.path, member]));
-    shapes.set(key, shapeOf({ ...known, ...example }, [...byPath.values()]));
+    shapes.set(key, shapeOf({ ...known, ...example }, [...byPath.values()], isCall));
   }
   return [...shapes.values()];
+}
+
+/** A reply that is posted by itself gets only a receipt, which has no room for both a term and an outcome. */
+function isAnswer({ origin, outline }: UnreadExample): boolean {
+  const values = membersOf(parseJson(outline), '').map(({ value }) => value);
+  return origin?.isResponse === true && values.includes(0) && values.includes(false);
 }
 
 function keyOf(shape: Shape): string {
@@ -58,14 +66,14 @@ function namesKind(label: string): boolean {
   return readLabel(normalizedName(label)).kind !== undefined;
 }
 
-function shapeOf(example: UnreadExample, members: readonly Member[]): Shape {
+/** `isCall`: its method is answered in responses. */
+function shapeOf(example: UnreadExample, members: readonly Member[], isCall: boolean): Shape {
   const type = members.findLast(isType);
   const envelopes = new Set(members.map(({ path }) => path.slice(0, path.lastIndexOf('?.'))));
   const words = [example.origin?.method, ...envelopes, JSON.stringify(type?.value)].join();
   const label = readLabel(normalizedName(words));
   const names = members.map(({ name }) => name).join(' ');
-  const hasList = members.some(({ value }) => Array.isArray(value));
-  const isReply = example.origin?.isResponse ?? (label.isReply || (!hasList && members.some(isOutcome)));
+  const isReply = example.origin?.isResponse ?? (label.isReply || (!isCall && looksLikeReply(members)));
   const family =
     example.hasUnreadEntries || example.mayHoldSnapshot ? 'append' : (label.kind ?? familyByNames(names));
   const kinds = isReply ? replyKinds : requestKinds;
@@ -94,7 +102,16 @@ function isType({ name, value }: Member): boolean {
   return typeof value === 'string' ? value !== '' : typeof value === 'number' && name.length > 1;
 }
 
-function isOutcome({ name, value }: Member): boolean {
+function looksLikeReply(members: readonly Member[]): boolean {
+  if (members.some(({ value }) => Array.isArray(value))) return false;
+  const flags = members.filter(isSpareFlag);
+  if (!members.some(({ name }) => name.includes('candidate'))) return flags.length > 0;
+  // A vote may name its candidate too.
+  return flags.some(({ name }) => /grant|success|accept|reject|^(?:ok|yes|voted?)$/.test(name));
+}
+
+/** A boolean that may be the outcome in a reply, or mark a request as a pre-vote. */
+export function isSpareFlag({ name, value }: Member): boolean {
   return value === false && !preVoteNames.includes(name) && !/done|transfer|force|heartbeat/.test(name);
 }
 

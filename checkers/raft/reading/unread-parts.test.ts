@@ -55,6 +55,8 @@ describe('two copies of an entry', () => {
   it.each<[Json, Json]>([
     ['CAEQAg==', 'EAIIAQ=='],
     ['0801108001', '1080010801'],
+    [base64('a=1&b=2'), base64('b=2&a=1')],
+    [base64('CAEQAg=='), base64('EAIIAQ==')],
     ['{:a 1 :b 2}', '{:b 2 :a 1}'],
     [
       [8, 1, 16, 2],
@@ -72,6 +74,10 @@ describe('two copies of an entry', () => {
   it.each([
     [{ data: base64('{"a":1}') }, { data: base64('{"a":2}') }],
     [{ command: 'SET a 1' }, { command: 'SET a 2' }],
+    [{ command: base64('SET key 5') }, { command: base64('SET key 6') }],
+    [{ value: '1234' }, { value: '1235' }],
+    [{ value: 'blue' }, { value: 'pink' }],
+    [{ value: '3f2b8c1e-7a4d-4e9b-b1c2-5d6e7f8a9b0c' }, { value: '3f2b8c1e-7a4d-4e9b-b1c2-5d6e7f8a9b0d' }],
     [{ hash: 'CAEQAg==' }, { hash: 'EAIIAQ==' }],
     [
       { key: 'key1', value: 'CAE=' },
@@ -90,6 +96,7 @@ describe('two copies of an entry', () => {
 it.each<[object, number, string[]]>([
   [{ snapshot: { index: 3, values: { a: 1 } } }, 1, []],
   [{ snapData: 'CAE=' }, 1, []],
+  [{ snapData: 'CAE=', entries: [] }, 1, []],
   [{ image: [['a', 1]] }, 1, []],
   [{ lastIncludedIndex: 3, data: 'CAE=' }, 0, []],
   [{ lastIncludedIndex: 2, data: 'CAE=' }, 0, ['unmatched-append']],
@@ -101,6 +108,13 @@ it.each<[object, number, string[]]>([
   append(c, 'n3', 3, { term: 1 }, part);
   expect(c.rules()).toEqual(rules);
   expect(c.findings().unread).toBe(unread);
+  expect(c.findings().unreadExamples?.filter((each) => each.mayHoldSnapshot) ?? []).toHaveLength(unread);
+});
+
+it('understands an append with an extra member if its follower is not behind', () => {
+  const c = cluster();
+  for (const prev of [1, 2]) append(c, 'n2', prev, { term: 1 }, { cluster: ['n1', 'n2', 'n3'] });
+  expect(c.findings()).toMatchObject({ unread: 0, doubts: [], breaches: [] });
 });
 
 it('does not call a vote request understood if its log has other names', () => {

@@ -30,7 +30,7 @@ const otherNameForLog = /"(?!last_?log_?(?:index|term)")\w*(?:last|log)\w*":/i;
 export function isPartlyRead(message: RaftMessage): boolean {
   if (message.type === 'vote')
     return message.last === undefined && otherNameForLog.test(message.outline ?? '');
-  return message.type === 'append' && (message.hasUnreadEntries ?? message.mayHoldSnapshot ?? false);
+  return message.type === 'append' && message.hasUnreadEntries === true;
 }
 
 /** It has a type that is not Raft's, and only short words, so it has no room for a term or an outcome. */
@@ -51,6 +51,7 @@ function mayHoldEntries(value: Json): boolean {
 }
 
 const envelopeNames = ['body', 'message', 'msg', 'params', 'args', 'request', 'response'];
+const termName = /term$|^epoch$/i;
 const maxDepth = 3;
 const maxMembers = 20;
 /** The names of members and types have no digits, unlike most keys and tokens. */
@@ -66,11 +67,13 @@ function emptied(value: Json | undefined, depth: number): Json {
     return depth === 0 ? [] : (value as readonly Json[]).slice(0, 1).map((item) => emptied(item, depth - 1));
   if (!isJsonObject(value)) return emptyScalars[typeof value] ?? null;
   const names = depth === 0 ? [] : Object.keys(value).filter((name) => identifier.test(name));
+  const hasTerm = names.some((name) => termName.test(name));
   const members = names.slice(0, maxMembers).map((name): [string, Json] => {
     const [normalized, member] = [normalizedName(name), value[name]];
     if (typeNames.includes(normalized) && isTypeValue(member)) return [name, member];
     const isEnvelope =
-      envelopeNames.includes(normalized) || (!opaqueNames.has(normalized) && mayBeMessage(member, depth - 1));
+      envelopeNames.includes(normalized) ||
+      ((!hasTerm || namesCall(name)) && !opaqueNames.has(normalized) && mayBeMessage(member, depth - 1));
     return [name, emptied(member, isEnvelope ? depth - 1 : 0)];
   });
   return Object.fromEntries(members);
@@ -80,9 +83,16 @@ function emptied(value: Json | undefined, depth: number): Json {
 function mayBeMessage(value: Json | undefined, depth: number): boolean {
   if (typeof value !== 'object' || value === null || depth === 0) return false;
   const members = Object.entries(value).slice(0, maxMembers);
-  return members.some(
-    ([name, member]) => /term$|^(?:epoch|type)$/i.test(name) || mayBeMessage(member, depth - 1),
-  );
+  return members.some(([name, member]) => {
+    if (termName.test(name) || normalizedName(name) === 'type') return true;
+    const isEnvelope =
+      Array.isArray(value) || envelopeNames.includes(normalizedName(name)) || namesCall(name);
+    return isEnvelope && mayBeMessage(member, depth - 1);
+  });
+}
+
+function namesCall(name: string): boolean {
+  return readLabel(normalizedName(name)).kind !== undefined;
 }
 
 const emptyScalars: Readonly<Record<string, Json>> = { number: 0, string: '', boolean: false };

@@ -4,11 +4,8 @@
 import type { Json } from '../../../checkers/json.ts';
 import { hasEntries, isUnread, type RaftEvent, type RaftMessage } from '../../../checkers/raft/events.ts';
 import { embeddedJson } from '../../../checkers/raft/reading/embedded-json.ts';
+import { positionWords, raftWords } from '../../../checkers/raft/reading/origin.ts';
 
-/** A store may have another word for a term, or omit the term from a vote or an acknowledgment that it sends by itself. */
-const raftWords =
-  /term|epoch|ballot|vote|grant|elect|entries|replicat|heartbeat|snap|commit|match|(?<![a-z])ack/i;
-const positionWords = /index|idx|log|append/i;
 /** Any further method may be Raft's. */
 const maxMethods = 1_000;
 

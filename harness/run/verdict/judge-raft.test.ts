@@ -24,7 +24,11 @@ it('counts what a valid run has checked, and lists the rules without a case', ()
   expect(items.map(({ name }) => name)).not.toContain('term-lost');
   expect(excused).toMatchObject([
     { excuse: 'idle-raft-rules', signature: expect.stringContaining('term-lost') },
-    { excuse: 'raft-doubt', signature: expect.stringContaining('not understood') },
+    {
+      excuse: 'raft-doubt',
+      signature: expect.stringContaining('not understood'),
+      reason: "they may be Raft's; map them with `raftMessage` in the adapter",
+    },
   ]);
   expect(excused.map(levelOf)).toEqual(['detail', 'warning']);
   expect(withoutCheckedRules(excused, items)).toEqual(excused.slice(1));
@@ -144,4 +148,13 @@ it('lists a broken rule as violated, or as allowed, and never as one without a c
   ]);
   const others = judge(cluster().findings()).items.filter(({ name }) => name !== 'two-votes');
   expect(raftOmissions([...others, ...item()])[0]?.name).not.toContain('two-votes');
+});
+
+it('warns of two copies of an entry whose bytes differ', () => {
+  const c = cluster();
+  for (const data of ['CAE=', 'CAI='])
+    c.send('n1', 'n2', { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [{ term: 1, data }] });
+  expect(judge(c.findings()).excused?.filter((event) => levelOf(event) === 'warning')).toMatchObject([
+    { signature: "Raft's rules for the commands of some entries" },
+  ]);
 });

@@ -239,8 +239,8 @@ export const idleRaftRules = {
   },
 } as const satisfies Excuse;
 
-/** These need attention: the check was cut short, messages were not understood, pre-votes have no mark, or entries may be lost. */
-const wideRaftDoubts = /for (?:the messages|single votes|a possible loss)/;
+/** These need attention: the check was cut short, messages were not understood, pre-votes have no mark, or entries may be lost or differ. */
+const wideRaftDoubts = /for (?:the messages|single votes|a possible loss|the commands)/;
 
 export const raftDoubt = {
   id: 'raft-doubt',

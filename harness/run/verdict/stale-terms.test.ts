@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { cluster } from '../../../checkers/raft/cluster.fixture.ts';
 import type { RaftEvent } from '../../../checkers/raft/events.ts';
+import { excusedLine } from '../../../reports/model/excused-events.ts';
 import { faultBands } from '../nemesis/registry.ts';
 import { judgedRun } from './check-run.ts';
 import { levelOf } from './excuses.ts';
@@ -43,6 +44,7 @@ it('names the node, its old term and the time without faults', () => {
     },
   ]);
   expect(warnings.map(levelOf)).toEqual(['warning']);
+  expect(warnings.map(excusedLine).join()).toContain('had seen term 2. Excused');
 });
 
 it.each<[string, ...Parameters<typeof warningsFor>]>([

@@ -22,8 +22,9 @@ export function unreadKindsText(findings: RaftFindings, obstacle: Obstacle | und
   );
   const problem = `no Raft ${kinds} was understood`;
   if (obstacle?.remedy !== undefined) return `${problem}: ${obstacleText(obstacle)}`;
-  const advice = mappingAdvice(findings);
-  if (advice !== undefined) return `${problem}; ${advice}`;
+  const { shapes } = mappingHint(findings.unreadExamples ?? []);
+  if (shapes.length > 0)
+    return `${problem}; map these with \`raftMessage\` in the adapter: ${shapes.join(', ')}`;
   if (obstacle !== undefined) return `${problem}: ${obstacleText(obstacle)}`;
   return `${problem}; check that raftMessage maps every kind of message, with its group if there are several, or have the nodes append them all to the file in ${raftLogVariable}`;
 }
@@ -35,7 +36,5 @@ export function unreadMessagesText(findings: RaftFindings, obstacle: Obstacle | 
 }
 
 function mappingAdvice({ unreadExamples = [] }: RaftFindings): string | undefined {
-  const { shapes } = mappingHint(unreadExamples);
-  if (shapes.length === 0) return undefined;
-  return `map these with \`raftMessage\` in the adapter, as the run's report shows: ${shapes.join(', ')}`;
+  return unreadExamples.length === 0 ? undefined : 'map them with `raftMessage` in the adapter';
 }
