@@ -12,7 +12,7 @@ export interface ElectionHabits {
   readonly voters: ReadonlySet<string>;
   /** Voters record the votes that they send. */
   readonly showsSentVotes: boolean;
-  /** Candidates ask twice, and nothing marks the first round as a pre-vote. */
+  /** Candidates may ask twice, and nothing marks the first round as a pre-vote. */
   readonly hasUnmarkedPreVotes: boolean;
   /** Only the request of a pre-vote is marked, so its reply looks like a vote. */
   readonly hasUnmarkedPreVoteReplies: boolean;
@@ -118,7 +118,7 @@ export class ElectionSurvey {
       : this.#atCandidates;
     const asksTwice = this.#rounds.asksTwice || (grantsWithOldTerm && !this.#rounds.winsWithOldTermGrants);
     const isSettled = this.#marksRequests || this.#marksReplies || this.#shape.rulesOutPreVotes;
-    const hasUnmarkedPreVotes = !isSettled && asksTwice;
+    const hasUnmarkedPreVotes = !isSettled && (asksTwice || this.#rounds.isInDoubt);
     // A candidate's own record does not show which of its two rounds a reply belongs to.
     const mixesRounds = hasUnmarkedPreVotes && !this.#showsSentVotes;
     return {

@@ -3,6 +3,7 @@ import { checkRaft } from '../check-raft.ts';
 import { type Cluster, cluster, network } from '../cluster.fixture.ts';
 import { undisturbed } from '../rules/knowledge.ts';
 import { scenesOf } from '../story.ts';
+import { ElectionSurvey } from './election-habits.ts';
 
 /** n1 has founded the cluster alone, so any later election may be a transfer. */
 function founded(): Cluster {
@@ -152,4 +153,68 @@ it('lists that vote as not checked if a rival may have given the voter its term'
   for (const term of [1, 2]) c.send('n3', 'n2', { term, lastLogIndex: 0, lastLogTerm: 0 });
   for (const candidate of ['n1', 'n3']) c.send('n2', candidate, { term: 1, voteGranted: true });
   expect(c.findings()).toMatchObject({ breaches: [], doubts: [{ what: 'some votes' }] });
+});
+
+const unread = { ballot: 2 };
+const request = { term: 2, lastLogIndex: 1, lastLogTerm: 1 };
+const grant = { term: 2, voteGranted: true };
+
+it.each([
+  ['request', unread, grant],
+  ['request and reply', unread, unread],
+])("doubts single votes without the second round's %s", (_, secondRequest, secondReply) => {
+  const c = founded();
+  for (const candidate of ['n1', 'n3']) c.ask(candidate, 'n2', 2, [1, 1]);
+  c.send('n3', 'n2', secondRequest);
+  c.send('n2', 'n3', secondReply);
+  c.append('n3', 'n2', 2, [1, 1], []);
+  const { breaches, doubts } = c.findings();
+  expect(breaches).toEqual([]);
+  expect(doubts.map(({ what }) => what)).toContain('single votes');
+});
+
+it("doubts single votes without the first round's reply", () => {
+  const c = founded();
+  c.ask('n1', 'n2', 2, [1, 1]);
+  c.send('n3', 'n2', request);
+  c.send('n2', 'n3', unread);
+  elect(c, 'n3', 'n2', 2);
+  const { breaches, doubts } = c.findings();
+  expect(breaches).toEqual([]);
+  expect(doubts.map(({ what }) => what)).toContain('single votes');
+});
+
+it('finds a second vote amid gossip, if one election is free of it', () => {
+  const c = founded();
+  const gossip = (): void => {
+    c.send('n3', 'n2', { load: 7 });
+    c.send('n2', 'n3', { load: 9 });
+  };
+  gossip();
+  elect(c, 'n3', 'n2', 2);
+  gossip();
+  c.ask('n3', 'n2', 3, [1, 1]);
+  gossip();
+  c.append('n3', 'n2', 3, [1, 1], []);
+  c.ask('n1', 'n2', 3, [1, 1]);
+  expect(c.rules()).toEqual(['two-votes']);
+});
+
+const voterSteps = {
+  getUnread: (c: Cluster) => c.send('n3', 'n2', unread),
+  grant: (c: Cluster) => c.send('n2', 'n3', { term: 1, voteGranted: true }),
+  stateTerm: (c: Cluster) => c.append('n1', 'n2', 1, [1, 1], []),
+};
+
+it.each<[(keyof typeof voterSteps)[], boolean]>([
+  [['getUnread'], false],
+  [['getUnread', 'grant'], true],
+  [['getUnread', 'grant', 'stateTerm'], false],
+])('after %j, a vote may carry a term that its voter already had: %s', (names, expected) => {
+  const c = founded();
+  for (const name of names) voterSteps[name](c);
+  elect(c, 'n3', 'n2', 2);
+  const survey = new ElectionSurvey();
+  for (const event of c.events) survey.add(event);
+  expect(survey.result().mayGrantWithOldTerm).toBe(expected);
 });

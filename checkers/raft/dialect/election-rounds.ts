@@ -1,9 +1,10 @@
 // Whether candidates need two rounds of requests to win. That habit turns off the rules for single votes, so a bug must not pass for
 // it. A node that forgets its term repeats its requests after a restart, and a voter that forgets its vote grants a late request.
 // This guess counts only where shapes settle nothing: in message files, in recordings without shapes, and for several shapes.
+// An election with an unread request or reply may hide a round, so it is no evidence that candidates ask once.
 
 import { DefaultMap } from '../collections.ts';
-import { type RaftEvent, type Transfer, type VoteRequest } from '../events.ts';
+import { isUnread, type RaftEvent, type Transfer, type VoteReply, type VoteRequest } from '../events.ts';
 import { Poll } from './poll.ts';
 
 /** What a node has done since it last started or won an election. */
@@ -20,7 +21,18 @@ class Candidacy {
   readonly grantedTerms = new Set<number>();
   /** The terms for which it has clearly held a first round. */
   readonly preparedTerms = new Set<number>();
+  /** The peers to which it has sent an unread message since its last request. */
+  readonly askedUnread = new Set<string>();
+  /** The terms that it was asking for when an unread message arrived. */
+  readonly unreadReplyTerms = new Set<number>();
   hasGrant = false;
+  /** A grant may have answered an unread request. */
+  hasUnreadRequest = false;
+
+  /** A first round names the election's term or the one before. */
+  mayHideRound(term: number): boolean {
+    return this.hasUnreadRequest || this.unreadReplyTerms.has(term) || this.unreadReplyTerms.has(term - 1);
+  }
 }
 
 class Life {
@@ -35,6 +47,13 @@ export class RoundSurvey {
   readonly #clearRounds = new Poll();
   readonly #possibleRounds = new Poll();
   readonly #singleRounds = new Poll();
+  #hasUnreadPart = false;
+  #hasCountedWin = false;
+
+  /** Unread messages leave no election whose rounds can be counted. */
+  get isInDoubt(): boolean {
+    return this.#hasUnreadPart && !this.#hasCountedWin;
+  }
 
   /** A transfer skips the first round. A repeated election looks like two rounds, but does not happen every time. */
   get asksTwice(): boolean {
@@ -49,21 +68,35 @@ export class RoundSurvey {
   add(event: RaftEvent): void {
     if (event.kind === 'start') this.#lives.delete(event.node);
     else if (event.kind === 'send') this.#addSent(event, this.#lives.of(event.node));
-    else addReceived(event, this.#lives.of(event.node).candidacy);
+    else this.#addReceived(event, this.#lives.of(event.node).candidacy);
   }
 
   #addSent({ peer, message }: Transfer, life: Life): void {
     if (message.type === 'vote') addRequest(peer, message, life);
+    else if (isUnread(message)) life.candidacy.askedUnread.add(peer);
     else if (message.type === 'append' && message.term > life.ledTerm) this.#addWin(message.term, life);
     else if (message.type === 'append-reply' && message.success)
       life.followedTerm = Math.max(life.followedTerm, message.term);
   }
 
+  #addReceived({ peer, message }: Transfer, candidacy: Candidacy): void {
+    if (message.type === 'vote-reply') {
+      if (message.granted) addGrant(peer, message, candidacy);
+      // A reply without an outcome may have another name for it.
+      this.#hasUnreadPart ||= candidacy.hasUnreadRequest || message.granted === undefined;
+    } else if (isUnread(message) && candidacy.asked.size > 0) {
+      candidacy.unreadReplyTerms.add(Math.max(...candidacy.asked.values()));
+      this.#hasUnreadPart = true;
+    }
+  }
+
   #addWin(term: number, life: Life): void {
     const { grantedTerms, hasGrant, oldTermGrants, preparedTerms, repeatedTerms } = life.candidacy;
+    const isUnclear = !preparedTerms.has(term) && life.candidacy.mayHideRound(term);
     life.ledTerm = term;
     life.candidacy = new Candidacy();
-    if (!hasGrant) return;
+    if (!hasGrant || isUnclear) return;
+    this.#hasCountedWin = true;
     this.#clearRounds.add(preparedTerms.has(term));
     this.#possibleRounds.add(preparedTerms.has(term) || grantedTerms.has(term - 1));
     if (oldTermGrants.of(term).size > 0) this.#singleRounds.add(!repeatedTerms.has(term));
@@ -71,8 +104,9 @@ export class RoundSurvey {
 }
 
 function addRequest(voter: string, { term, last, omitsIndex }: VoteRequest, life: Life): void {
-  const { asked, grants, oldTermGrants, preparedTerms, repeatedTerms } = life.candidacy;
+  const { asked, askedUnread, grants, oldTermGrants, preparedTerms, repeatedTerms } = life.candidacy;
   asked.set(voter, term);
+  askedUnread.delete(voter);
   if (grants.of(term).has(voter)) preparedTerms.add(term);
   if (oldTermGrants.of(term).has(voter)) repeatedTerms.add(term);
   // A real request may leave after its sender has begun to follow or lead, but its log has no entry of that term.
@@ -80,9 +114,9 @@ function addRequest(voter: string, { term, last, omitsIndex }: VoteRequest, life
   if (term === Math.max(life.followedTerm, life.ledTerm) && !mayBeLate) preparedTerms.add(term + 1);
 }
 
-function addReceived({ peer, message }: Transfer, candidacy: Candidacy): void {
-  if (message.type !== 'vote-reply' || !message.granted) return;
+function addGrant(peer: string, message: VoteReply, candidacy: Candidacy): void {
   candidacy.hasGrant = true;
+  candidacy.hasUnreadRequest ||= candidacy.askedUnread.has(peer);
   const term = candidacy.asked.get(peer);
   if (term === undefined) return;
   candidacy.grantedTerms.add(term);

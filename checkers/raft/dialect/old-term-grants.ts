@@ -2,7 +2,7 @@
 // a grant counts only if no open request has its term. A voter that already had the request's term shows nothing either way.
 
 import { byLink, DefaultMap } from '../collections.ts';
-import type { Transfer, VoteReply, VoteRequest } from '../events.ts';
+import { isUnread, type Transfer, type VoteReply, type VoteRequest } from '../events.ts';
 import { Poll } from './poll.ts';
 
 /** The requests on a link since all were last answered. */
@@ -14,6 +14,8 @@ class Requests {
   maxTerm = 0;
   /** The term of the candidate's last entry, which the voter may have from that term's leader. */
   logTerm = 0;
+  /** An unread message without a term came after the last one. It counts only if a vote reply follows, since it may be gossip. */
+  endsUnread = false;
 }
 
 interface Ballot {
@@ -29,6 +31,8 @@ export class OldTermSurvey {
   readonly #voters = byLink(() => ({ term: 0 }));
   /** By voter and term. */
   readonly #ballots = new DefaultMap<string, Ballot>(() => ({ sentRequests: 0, isGrantedInTerm: false }));
+  /** The voters that have answered an unread request, which may have had any term, and have not stated their own term since. */
+  readonly #withUnknownTerm = new Set<string>();
   readonly #poll = new Poll();
 
   get grantsWithOldTerm(): boolean {
@@ -53,10 +57,13 @@ export class OldTermSurvey {
   }
 
   /** For a voter's messages other than the requests that it gets and its replies to them. */
-  addOther({ node, message }: Transfer): void {
+  addOther({ kind, node, peer, message }: Transfer): void {
     if ('isPreVote' in message) return;
     const voter = this.#voters.of(node).of(node);
     voter.term = Math.max(voter.term, message.term ?? 0);
+    if (kind === 'receive' && isUnread(message) && message.term === undefined)
+      this.#links.of(node).of(peer).endsUnread = true;
+    else if (kind === 'send' && message.type !== 'other' && message.term) this.#withUnknownTerm.delete(node);
   }
 
   addRequest({ kind, node, peer }: Transfer, { term, last, isPreVote }: VoteRequest): void {
@@ -66,6 +73,7 @@ export class OldTermSurvey {
     requests.lastTerm = isPreVote ? 0 : term;
     requests.maxTerm = Math.max(requests.maxTerm, requests.lastTerm);
     requests.logTerm = last?.term ?? 0;
+    requests.endsUnread = false;
     if (kind === 'send' && !isPreVote) this.#ballots.of(`${peer} ${term}`).sentRequests++;
   }
 
@@ -73,12 +81,13 @@ export class OldTermSurvey {
     const requests = this.#links.of(node).of(peer);
     const { unanswered, terms, lastTerm, logTerm } = requests;
     requests.unanswered = Math.max(0, unanswered - 1);
+    if (requests.endsUnread && !isPreVote) this.#withUnknownTerm.add(node);
     if (isPreVote || lastTerm === 0) return;
     const isAtVoter = kind === 'send';
     const name = isAtVoter ? node : peer;
     const voter = this.#voters.of(node).of(name);
     const rivalTerm = isAtVoter ? this.#requestedTerm(node, requests) : 0;
-    const knownTerm = Math.max(voter.term, logTerm, rivalTerm);
+    const knownTerm = this.#withUnknownTerm.has(name) ? Infinity : Math.max(voter.term, logTerm, rivalTerm);
     voter.term = Math.max(voter.term, lastTerm);
     if (!granted || term === undefined) return;
     if (term < lastTerm && !terms.has(term)) {

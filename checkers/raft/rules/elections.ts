@@ -38,7 +38,7 @@ export class ElectionRules {
     if (knowledge.dialect.hasUnmarkedPreVotes)
       knowledge.doubts.set(
         'single votes',
-        'candidates seem to ask twice, and nothing marks the first round as a pre-vote',
+        'candidates may ask twice, and nothing marks the first round as a pre-vote',
       );
     else if (knowledge.dialect.grantsWithOldTerm && !knowledge.dialect.showsSentVotes)
       knowledge.doubts.set(
