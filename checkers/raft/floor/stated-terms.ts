@@ -40,7 +40,8 @@ function termOfReply(step: MessageStep, dialect: Dialect): number | undefined {
   const mayBePreVote =
     message.type === 'vote-reply' &&
     (message.isPreVote || dialect.hasUnmarkedPreVotes || dialect.hasUnmarkedPreVoteReplies);
-  if (dialect.refusesWithOwnTerm[familyOf(message)] && !mayBePreVote) return message.term;
+  const isGrant = message.type === 'vote-reply' && message.granted;
+  if (dialect.refusesWithOwnTerm[familyOf(message)] && !mayBePreVote && !isGrant) return message.term;
   const mayBeEcho =
     requests.length === 0 ||
     requests.some(({ message: request }) => request.type === 'other' || request.term === message.term);
