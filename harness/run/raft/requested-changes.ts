@@ -1,4 +1,4 @@
-// Reads from a history when the `membership` fault was changing the members, and with what result. Pure.
+// Reads from a history when the `membership` fault was changing the members, and with what result.
 
 import { type FaultCall, hadBegun } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';

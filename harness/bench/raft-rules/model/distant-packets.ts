@@ -2,8 +2,10 @@
 
 import type { Breach } from '../../../../checkers/raft/rule-names.ts';
 import type { CheckedExecution } from './check-execution.ts';
+import type { Execution } from './raft/cluster.ts';
+import type { Position } from './raft/log.ts';
 import type { Message, Packet, TraceEvent } from './raft/messages.ts';
-import { packetsOf } from './wire/damage.ts';
+import { type Damage, packetsOf } from './wire/damage.ts';
 
 /** Longer than an election and a stall together. */
 const marginTicks = 45;
@@ -65,4 +67,20 @@ function carriesEntriesFrom(event: TraceEvent, minIndex: number): boolean {
   if (event.kind === 'start') return false;
   const { message } = event.packet;
   return message.type === 'append' && message.entries.some(({ index }) => index >= minIndex);
+}
+
+/** Whether some entry is in no readable append. It may have changed the members, so that two nodes are a majority ever after. */
+export function mayHideSmallerMajority({ trace }: Execution, { packets }: Damage): boolean {
+  if (new Set(trace.map(({ node }) => node)).size <= 3) return false;
+  const key = ({ index, term }: Position): string => `${index} ${term}`;
+  const named = new Set<string>();
+  const read = new Set<string>();
+  for (const packet of packetsOf(trace)) {
+    if (packet.message.type !== 'append') continue;
+    const { prev, entries } = packet.message;
+    // The first entry may be one that the cluster was created with.
+    for (const entry of prev.index > 1 ? [prev, ...entries] : entries) named.add(key(entry));
+    if (!packets.has(packet)) for (const entry of entries) read.add(key(entry));
+  }
+  return named.size > read.size;
 }

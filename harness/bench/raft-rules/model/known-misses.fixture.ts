@@ -1,7 +1,12 @@
 // The seeds for which the checker lacks one of the properties.
 
 import type { RaftRuleName } from '../../../../checkers/raft/rule-names.ts';
-import { findsBugInEverySpelling, keepsDoubtLocal, type Property } from './properties.ts';
+import {
+  acceptsChangingMembers,
+  findsBugInEverySpelling,
+  keepsDoubtLocal,
+  type Property,
+} from './properties.ts';
 
 interface KnownMiss {
   readonly seed: number;
@@ -19,6 +24,22 @@ const entryMayBeCompacted =
   'Files without times are read one after another, so an early unreadable append may have told the follower a commit index from late in an earlier file. The follower may then have compacted the entry, which excuses its refusal.';
 
 export const knownMisses: readonly KnownMiss[] = [
+  {
+    seed: 2502,
+    property: acceptsChangingMembers,
+    problem: 'false breach',
+    rule: 'commit-without-majority',
+    reason:
+      'The leader of four nodes acts on its removal of one, and the run ends before it has sent that entry. A store with the bug would send the same messages.',
+  },
+  {
+    seed: 4812,
+    property: acceptsChangingMembers,
+    problem: 'false breach',
+    rule: 'entries-forgotten',
+    reason:
+      'A refusal without an ID waits inside n3 while more than ten of its later replies leave, and is then paired with a later append.',
+  },
   {
     seed: 2547,
     property: keepsDoubtLocal,

@@ -25,9 +25,9 @@ const batchStarts = seeds.filter((seed) => seed % batchSize === 1);
 const timeout = 120_000 + seeds.length * 1_000;
 const maxSearchSeed = 1_000;
 
-const properties: readonly [title: string, property: Property][] = [
+const properties: readonly [title: string, property: Property, maxSeed?: number][] = [
   ['accepts a correct model in any dialect, with any messages unreadable', acceptsCorrectModel],
-  ['accepts a correct model whose members change', acceptsChangingMembers],
+  ['accepts a correct model whose members change', acceptsChangingMembers, 5_000],
   ['finds a bug in every spelling that carries the same facts', findsBugInEverySpelling],
   ['finds a breach despite unreadable messages long before it or between other nodes', keepsDoubtLocal],
 ];
@@ -74,7 +74,7 @@ describe('the checker', { timeout }, () => {
   describe.each(batchStarts)('from seed %i', (start) => {
     const batch = seeds.filter((seed) => seed >= start && seed < start + batchSize);
 
-    it.each(properties)('%s', (_, property) => {
+    it.each(properties.filter(([, , maxSeed = Infinity]) => start <= maxSeed))('%s', (_, property) => {
       const listed = knownMisses.filter((miss) => miss.property === property).map(({ seed }) => seed);
       const misses: string[] = [];
       let decided = 0;

@@ -3,7 +3,7 @@
 import type { Breach } from '../../../../checkers/raft/rule-names.ts';
 import { type Random, Stream } from '../../../core/random.ts';
 import { type CheckedExecution, checkExecution } from './check-execution.ts';
-import { packetsBetweenOthers, packetsLongBefore } from './distant-packets.ts';
+import { mayHideSmallerMajority, packetsBetweenOthers, packetsLongBefore } from './distant-packets.ts';
 import { type Bug, bugNames, bugs } from './raft/bugs.ts';
 import { execute, type Scenario } from './raft/cluster.ts';
 import { drawHabits, type Habit } from './raft/habits.ts';
@@ -88,8 +88,12 @@ export const keepsDoubtLocal: Property = (seed) => {
   }).filter(([, damage]) => damage.packets.size > 0);
   for (const [problem, damage] of trials) {
     const missedIn = checkExecution(foundIn.execution, foundIn.spelling, damage);
-    if (!missedIn.breaches.some(({ rule }) => rule === breach.rule))
-      return { problem, breach, foundIn, missedIn };
+    if (missedIn.breaches.some(({ rule }) => rule === breach.rule)) continue;
+    // A leader's own vote is certain only if its majority needed it.
+    const restsOnMajority =
+      breach.fitsFewerMembers ?? ['old-term-committed', 'two-votes'].includes(breach.rule);
+    if (restsOnMajority && mayHideSmallerMajority(foundIn.execution, damage)) return 'vacuous';
+    return { problem, breach, foundIn, missedIn };
   }
   return trials.length > 0 ? 'holds' : 'vacuous';
 };
