@@ -169,7 +169,11 @@ func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins b
 	for id := range nodes {
 		cluster.Servers = append(cluster.Servers, raft.Server{ID: id, Address: raft.ServerAddress(id)})
 	}
-	return node, node.BootstrapCluster(cluster).Error()
+	// A leader may have reached the empty node first.
+	if err := node.BootstrapCluster(cluster).Error(); err != raft.ErrCantBootstrap {
+		return node, err
+	}
+	return node, nil
 }
 
 type server struct {
