@@ -34,6 +34,8 @@ export class OldTermSurvey {
   /** The voters that have answered an unread request, which may have had any term, and have not stated their own term since. */
   readonly #withUnknownTerm = new Set<string>();
   readonly #poll = new Poll();
+  /** A first vote had the term 0, or omitted it. No late reply explains that. */
+  #grantsWithoutTerm = false;
 
   get grantsWithOldTerm(): boolean {
     return this.#poll.reaches(1 / 5);
@@ -41,6 +43,7 @@ export class OldTermSurvey {
 
   /** Whether some grant has a term that its voter can have taken only from the request. */
   get grantsWithNewTerm(): boolean {
+    if (this.#grantsWithoutTerm) return false;
     return [...this.#ballots.values()].some((ballot) => ballot.isGrantedInTerm && ballot.sentRequests <= 1);
   }
 
@@ -82,6 +85,7 @@ export class OldTermSurvey {
     const { unanswered, terms, lastTerm, logTerm } = requests;
     requests.unanswered = Math.max(0, unanswered - 1);
     if (requests.endsUnread && !isPreVote) this.#withUnknownTerm.add(node);
+    if (granted && !isPreVote && !term && terms.size > 0 && !terms.has(0)) this.#grantsWithoutTerm = true;
     if (isPreVote || lastTerm === 0) return;
     const isAtVoter = kind === 'send';
     const name = isAtVoter ? node : peer;

@@ -26,6 +26,8 @@ export class FloorRule {
   readonly #votedIn = new Map<string, number>();
   /** By node, the last step at which it accepted a request that ends before its floor. */
   readonly #shorterRequests = new Map<string, number>();
+  /** By node, the commit index in its last acceptance. */
+  readonly #commits = new Map<string, number | undefined>();
   readonly #habits = new RefusalHabits();
   /** The first explained refusal of each form. */
   readonly #suspects = new Map<RefusalForm, readonly [Finding, Step]>();
@@ -124,9 +126,13 @@ export class FloorRule {
     if (floor === undefined || message.term < floor.term) return;
     const restart = this.#knowledge.restartAfter(node, floor.at);
     if (message.success === false) {
-      if (restart !== undefined || answer.madeAfter > floor.at) this.#checkRefusal(step, floor, restart);
+      // A commit index does not decrease without a restart, so such a reply was made earlier. A zero may be unset.
+      const isLate = (message.commit || Infinity) < (this.#commits.get(node) ?? -Infinity);
+      if (restart !== undefined || (answer.madeAfter > floor.at && !isLate))
+        this.#checkRefusal(step, floor, restart);
       return;
     }
+    this.#commits.set(node, message.commit);
     const ends = answer.requests.flatMap((request) => endOf(request.message) ?? []);
     if (ends.some(({ index, term }) => term > 0 && index < floor.entry.index))
       this.#shorterRequests.set(node, step.number);

@@ -190,7 +190,8 @@ export class Majorities {
     const confirmed = isCurrent ? this.#voters.confirmedIn(mandate.term).length : 0;
     // The node that joined last may be missing from this leader's configuration.
     const hasGrown = confirmed > (this.#firstVoterCount ?? 0);
-    const minSize = this.#voters.haveChanged ? Math.min(mandate.voters.length, minSelfMadeSize) : 0;
+    const mayChange = this.#voters.haveChanged || this.#logged.length > 0;
+    const minSize = mayChange ? Math.min(mandate.voters.length, minSelfMadeSize) : 0;
     const quorum = Math.min(this.#quorumOf(confirmed), majorityOf(confirmed - Number(hasGrown)));
     mandate.quorum = Math.max(quorum, majorityOf(minSize));
   }

@@ -98,7 +98,7 @@ describe('the checker', { timeout }, () => {
     },
   );
 
-  it.each([1397, 4604, 4883, 8559, 12_866])(
+  it.each([1397, 4604, 4883, 8559, 12_866, 204_488])(
     'accepts votes with an earlier term that look like late ones, seed %i',
     (seed) => {
       expect(correctScenario(seed).habits).toContain('vote-replies-with-old-term');
@@ -108,6 +108,10 @@ describe('the checker', { timeout }, () => {
 
   it.each([9535, 16_093])('counts no grant for an unread request in much later terms, seed %i', (seed) => {
     expect(keepsDoubtLocal(seed)).toBe('holds');
+  });
+
+  it('accepts a late refusal that its commit index gives away', () => {
+    expect(acceptsCorrectModel(200_533)).toBe('holds');
   });
 
   it.each(bugNames)('finds %s, with and without habits', (bug) => {
