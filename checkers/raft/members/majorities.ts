@@ -36,7 +36,7 @@ export class Majorities {
   readonly #everVoting: ReadonlySet<string>;
   /** The store changes its members unasked after the cluster has started, or may have in entries that were not read. */
   readonly #changesItself: boolean;
-  /** Those of all requested changes. */
+  /** The nodes that any requested change may remove. */
   readonly #targets: ReadonlySet<string>;
   /** The changes that are still to come, last first. */
   readonly #requested: RequestedChange[];
@@ -177,7 +177,7 @@ export class Majorities {
       if (this.#voters.addReplica(node, endOf(message))) this.#revise(mandate, true);
   }
 
-  /** Whether so many nodes are a majority, whoever the members were. */
+  /** Whether so many nodes are a majority, under every possible configuration. */
   isEnough(count: number, { term }: Mandate): boolean {
     const possible = this.#voters.haveChanged
       ? [...this.#everVoting].filter((node) => !this.#voters.isOutside(node))

@@ -18,9 +18,9 @@ export class Voters {
   readonly #undisturbed: Since = new Map();
   /** The nodes that the test has removed. Those that it has added again may be learners, and have the end of the log at that time. */
   readonly #removed = new Map<string, 'outside' | 'rejoined' | Position>();
-  /** Those of the requested change that is in progress. */
+  /** The nodes that the open request may remove. */
   #targets: readonly string[] | undefined;
-  /** By term, its leader's last index when it knew every change to be committed. Whoever has a later entry of that term was told. */
+  /** By term, its leader's last index when it knew every change to be committed. A node with a later entry of that term was told. */
   readonly #settledAt = new Map<number, number>();
   haveChanged = false;
 

@@ -1,4 +1,4 @@
-// Hashes an entry's command. A node may encode an entry anew, so the hash does not depend on the order of members or on whether an
+// Hashes an entry's command. A node may encode an entry again, so the hash does not depend on the order of members or on whether an
 // empty one is omitted, and bytes that cannot be decoded are hashed separately.
 
 import { type Json, maxNesting } from '../../json.ts';
@@ -38,7 +38,7 @@ export function commandHashes(entry: JsonObject): Pick<RaftEntry, 'hash' | 'byte
 function addMember(sums: Sums, path: string, member: Json | undefined, depth: number): void {
   if (!member || depth === 0) return;
   const value = typeof member === 'string' ? (embeddedJson(member) ?? member) : member;
-  // A store looks a key up by its bytes, so it cannot encode them anew.
+  // A store looks a key up by its bytes, so it cannot encode them again.
   const part = mayBeEncoded(value) && !/key$/i.test(path) ? 'opaque' : 'decoded';
   if (typeof value === 'object' && part === 'decoded') {
     for (const [name, inner] of Object.entries(value)) addMember(sums, `${path}.${name}`, inner, depth - 1);

@@ -55,7 +55,7 @@ export class Methods {
   }
 }
 
-/** Also those of JSON inside a string. */
+/** Includes the names in JSON inside a string. */
 function namesIn(json: Json | undefined, depth = 6): string {
   const value = typeof json === 'string' ? embeddedJson(json) : json;
   if (typeof value !== 'object' || value === null || depth === 0) return '';

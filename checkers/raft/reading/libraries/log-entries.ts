@@ -16,7 +16,7 @@ export function libraryEntries(append: Members, configurationTypes: readonly (nu
       term: members.number('term'),
       type: configurationTypes.includes(type) ? 'configuration' : 'command',
       data,
-      // Neither library encodes a command anew, so its bytes identify it.
+      // Neither library encodes a command again, so its bytes identify it.
       hash: typeof data === 'string' ? data : undefined,
     };
   });

@@ -55,7 +55,7 @@ export class Operator {
     const name = random.pick([...names, ...this.#removed, ...this.#removed]);
     if (this.#removed.includes(name))
       return { from: now, name, role: leader.has('joins-as-learner') ? 'learner' : 'voter' };
-    // Whoever takes learners for voters may leave a single voter.
+    // An adapter that takes learners for voters may leave a single voter.
     const minVoters = leader.has('joins-as-learner') && !leader.has('changes-itself') ? 1 : 2;
     const canLeave = leader.members.voters.length > minVoters && names.length - this.#removed.length > 2;
     return canLeave ? { from: now, name, role: 'none' } : undefined;
