@@ -145,7 +145,7 @@ export class ReplySurvey {
       !areOwnNumbers && this.#newIds.reaches(0) && this.#ids[family].reaches(9 / 10);
     return {
       pairsById: { vote: pairsById('vote'), log: pairsById('log') },
-      pairsByChannel: { vote: this.#channels.vote.isUnanimous, log: this.#channels.log.isUnanimous },
+      pairsByChannel: { vote: this.#channels.vote.reaches(9 / 10), log: this.#channels.log.reaches(9 / 10) },
       echoesPrevIndex: this.#echoes.isUnanimous,
       showsMatchIndex: this.#matches.reaches(1 / 10),
       isMatchIndexExact: this.#exactMatches.reaches(3 / 4),

@@ -22,6 +22,8 @@ const entryMayBeCommitted =
   'An unreadable append to another node raises the highest index that may be committed, so that it covers the missing entry. The follower then receives an unrecognized message, such as a forwarded call, which may carry any committed entry.';
 const entryMayBeCompacted =
   'Files without times are read one after another, so an early unreadable append may have told the follower a commit index from late in an earlier file. The follower may then have compacted the entry, which excuses its refusal.';
+const roundsMayBeHidden =
+  'With the unreadable messages, neither the shapes nor the elections rule out unmarked pre-votes.';
 
 export const knownMisses: readonly KnownMiss[] = [
   {
@@ -198,5 +200,48 @@ export const knownMisses: readonly KnownMiss[] = [
     problem: "hidden by other nodes' messages",
     rule: 'unmatched-append',
     reason: entryMayBeCommitted,
+  },
+  {
+    seed: 3608,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'term-decreased',
+    reason: roundsMayBeHidden,
+  },
+  {
+    seed: 5736,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'vote-for-older-log',
+    reason: roundsMayBeHidden,
+  },
+  {
+    seed: 6296,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'two-votes',
+    reason: roundsMayBeHidden,
+  },
+  {
+    seed: 6375,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'two-votes',
+    reason: roundsMayBeHidden,
+  },
+  {
+    seed: 10895,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'term-decreased',
+    reason: roundsMayBeHidden,
+  },
+  {
+    seed: 11_143,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'vote-for-older-log',
+    reason:
+      "Unreadable entries may have changed the members, so n1's commit no longer shows that it needed its own copy.",
   },
 ];

@@ -114,6 +114,10 @@ describe('the checker', { timeout }, () => {
     expect(acceptsCorrectModel(200_533)).toBe('holds');
   });
 
+  it('pairs a late refusal by its connection, although some replies come on another', () => {
+    expect(acceptsChangingMembers(400_811)).toBe('holds');
+  });
+
   it.each(bugNames)('finds %s, with and without habits', (bug) => {
     expect(firstSeedThatShows(bug, [], maxSearchSeed)).toBeDefined();
     // A short run deals the habits out among the bugs.
