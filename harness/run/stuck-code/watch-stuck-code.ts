@@ -26,6 +26,8 @@ export function watchSimulatedNodes(): void {
 function watch(limitSeconds: number, onlyNodes: boolean): void {
   // Code may be stopped in a debugger.
   if (url() !== undefined) return;
+  // Tests load this file as TypeScript, and a thread can load only a build.
+  if (import.meta.url.endsWith('.ts')) return;
   shared ??= startWatchdog();
   Atomics.store(shared.onlyNodes, 0, Number(onlyNodes));
   Atomics.store(shared.limitSeconds, 0, limitSeconds);
