@@ -28,6 +28,8 @@ export class ChangeSurvey {
   readonly #terms = new DefaultMap<number, TermEntries>(() => new TermEntries());
   /** The cluster was created with the entries of earlier terms. */
   #firstTerm = Infinity;
+  /** Entries that precede every readable append may come from a leader whose election was not read either. */
+  #firstUnreadTerm = Infinity;
   #hasUnreadEntries = false;
 
   add({ message, time, sentAs }: Transfer): void {
@@ -36,7 +38,12 @@ export class ChangeSurvey {
       this.#firstTerm = Math.min(this.#firstTerm, message.term);
     if (message.type === 'append') this.#addAppend(message, time);
     else if (message.type === 'snapshot') this.#name(message.last);
-    else if (isUnread(message) && message.mayHoldEntries) this.#hasUnreadEntries = true;
+    else if (isUnread(message) && message.mayHoldEntries) this.#addUnreadEntries(message.term);
+  }
+
+  #addUnreadEntries(term = 0): void {
+    this.#hasUnreadEntries = true;
+    if (this.#terms.size === 0) this.#firstUnreadTerm = Math.min(this.#firstUnreadTerm, term);
   }
 
   #addAppend({ term: leaderTerm, prev = { index: 0, term: 0 }, entries }: Append, time: number): void {
@@ -60,7 +67,10 @@ export class ChangeSurvey {
 
   /** In order of term and index. */
   result(): readonly LoggedChange[] {
-    const terms = [...this.#terms].filter(([term]) => term > 0 && term >= this.#firstTerm);
+    const terms = [...this.#terms].filter(
+      ([term, { areAllRead }]) =>
+        term > 0 && (term >= this.#firstTerm || (term >= this.#firstUnreadTerm && !areAllRead)),
+    );
     const changes: LoggedChange[] = [];
     // A leader may change the members only after it has committed an entry of its own term. Some stores write the members as that
     // entry, in their first term or in all.

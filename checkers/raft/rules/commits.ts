@@ -57,11 +57,10 @@ export class CommitRules {
   }
 
   check(step: Step): Finding | undefined {
-    if (is(step, 'receive', 'append', 'heartbeat', 'snapshot'))
-      this.#heard.set(
-        step.node,
-        Math.max(this.#heardBy(step.node), committedIndex(step.message) ?? -Infinity),
-      );
+    if (is(step, 'receive', 'append', 'heartbeat', 'snapshot')) {
+      const omitted = this.#knowledge.dialect.omitsZeros ? 0 : -Infinity;
+      this.#heard.set(step.node, Math.max(this.#heardBy(step.node), committedIndex(step.message) ?? omitted));
+    }
     if (!is(step, 'send', 'append', 'heartbeat', 'snapshot')) return undefined;
     const reign = this.#knowledge.reignOf(step.node, step.message.term);
     if (reign?.since === undefined) return undefined;

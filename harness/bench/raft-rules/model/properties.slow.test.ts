@@ -118,6 +118,14 @@ describe('the checker', { timeout }, () => {
     expect(acceptsChangingMembers(400_811)).toBe('holds');
   });
 
+  it('accepts a commit index of 0 that a node was told by omission', () => {
+    expect(acceptsChangingMembers(502_159)).toBe('holds');
+  });
+
+  it('does not take the entries of an unread first term for founding entries', () => {
+    expect(acceptsChangingMembers(503_615)).toBe('holds');
+  });
+
   it.each(bugNames)('finds %s, with and without habits', (bug) => {
     expect(firstSeedThatShows(bug, [], maxSearchSeed)).toBeDefined();
     // A short run deals the habits out among the bugs.
