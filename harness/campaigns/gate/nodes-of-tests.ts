@@ -26,7 +26,7 @@ export function nodesOfTests(
   if (nodeCount(largest) > 1 && own.nemesis?.some((entry) => !allowsFault(largest, entry))) return {};
   const sizes = [...new Set(clusters.map(nodeCount))];
   // A store may depend on the names of its nodes, which sizes do not have.
-  return sizes.length === 1 || typeof largest !== 'number' ? { nodes: largest } : { sizes };
+  return typeof largest === 'number' ? { sizes } : { nodes: largest };
 }
 
 /** The nodes of a running cluster are hosts, which a campaign does not use. */

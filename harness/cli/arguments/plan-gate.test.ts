@@ -90,7 +90,7 @@ it("a gate's threshold leaves out the failover and the keys without a pin, and o
 });
 
 it.each([
-  [[3], {}, '', '--nodes 3'],
+  [[3], {}, '', '--sizes 3'],
   [[5, 3], {}, '', '--sizes 5,3'],
   [[['a', 'b', 'c']], {}, '', '--nodes a,b,c'],
   [[undefined], {}, '', ''],
@@ -101,11 +101,11 @@ it.each([
   [[3], { sizes: [3, 5] }, '', '--sizes 3,5'],
   [[3], { sizes: [3, 5] }, '--nodes 4', '--nodes 4'],
   [[3], { nemesis: ['kill:n5'] }, '', ''],
-  [[3, 5], {}, 't1', '--nodes 5'],
-  [[3], {}, '--system register-stale', '--nodes 3'],
-  [[3], {}, 'register', '--workload register --nodes 3'],
-  [[3], {}, 'register set', '--workload register,set --nodes 3'],
-  [[3], { workload: 'set' }, 'register', '--workload set --nodes 3'],
+  [[3, 5], {}, 't1', '--sizes 5'],
+  [[3], {}, '--system register-stale', '--sizes 3'],
+  [[3], {}, 'register', '--workload register --sizes 3'],
+  [[3], {}, 'register set', '--workload register,set --sizes 3'],
+  [[3], { workload: 'set' }, 'register', '--workload set --sizes 3'],
 ])(
   'with tests of %j nodes and the fuzz entry %j, "gate %s" fuzzes with "%s"',
   async (clusters, fuzz, words, expected) => {

@@ -127,7 +127,10 @@ class Block {
     const random = this.#stream.fork(index).source();
     // These are the same for all candidates, since the candidate with the most features would always win.
     const isLarge = random.next() < (shape.largeShare ?? 0);
-    const size = isLarge ? this.#stream.fork(`size ${index}`).source().pick(largerSizes) : (nodes ?? 3);
+    const size =
+      isLarge && largerSizes.length > 0
+        ? this.#stream.fork(`size ${index}`).source().pick(largerSizes)
+        : (nodes ?? 3);
     const theme = shape.themes?.find((each) => canHaveTheme(this.#search, each));
     const workload = workloadOfTheme(this.#search, theme) ?? this.#nextWorkload(random);
     const choices = Object.entries(settings).map(

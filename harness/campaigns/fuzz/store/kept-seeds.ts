@@ -11,7 +11,8 @@ import type { TestConfig } from '../../../plan/config/test-config.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
 import { versionOfReleasedRun } from '../../../plan/released/saved-versions.ts';
 import { awaitWriteCall } from '../../../run/await-write.ts';
-import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
+import { readSavedPlan, readSavedVersion } from '../../../run/run-directory/read-run.ts';
+import { drewOwnSizes } from '../../released/fuzz/own-sizes.ts';
 import type { Omission } from '../../runner/omission.ts';
 import { allowsTarget } from './draw-targets.ts';
 import { type DrawnSettings, drawnSettings, drawTest, trialConfig } from './draw-test.ts';
@@ -36,13 +37,16 @@ export async function keptTests(
     const runs = (await readdir(series).catch((): string[] => [])).toSorted().toReversed();
     // A campaign that was killed leaves a directory without a plan.
     const found = await readMany(runs, (run) => readDrawnTest(join(series, run)).catch(() => undefined));
-    for (const { seed, drawn, version, hasDeletes } of found.filter((test) => test !== undefined)) {
-      if (!allowsNodes(search, drawn)) onOmission?.(resized(drawn));
+    for (const test of found.filter((each) => each !== undefined)) {
+      const { seed, drawn, version, hasDeletes } = test;
+      const keepsNodes = allowsNodes(search, test);
+      if (!keepsNodes) onOmission?.(resized(drawn));
       // The saved settings come first, because a seed draws another test once the adapter has more faults or settings.
       const saved = withoutIgnored(search, workload, drawn);
-      const config = isWithin(search, workload, saved)
-        ? trialConfig(search, workload, seed, saved)
-        : drawTest({ ...search, workloads: [workload] }, seed);
+      const config =
+        keepsNodes && isWithin(search, workload, saved)
+          ? trialConfig(search, workload, seed, saved)
+          : drawTest({ ...search, workloads: [workload] }, seed);
       const repeated = search.deletesRegisters && !hasDeletes ? withoutDeletes(config) : config;
       const key = `${workload.name} ${seed}`;
       if (!tests.has(key)) tests.set(key, { ...defined({ faultline: version }), ...repeated });
@@ -57,6 +61,7 @@ interface DrawnTest {
   /** Present if its additions did not follow from its adapter. */
   readonly version: TestConfig['faultline'];
   readonly hasDeletes: boolean;
+  readonly hasOwnSize: boolean;
 }
 
 async function readDrawnTest(directory: string): Promise<DrawnTest> {
@@ -66,14 +71,16 @@ async function readDrawnTest(directory: string): Promise<DrawnTest> {
   return {
     seed: plan.seed,
     hasDeletes,
+    hasOwnSize: drewOwnSizes(await readSavedVersion(directory)),
     version: config.faultline ?? versionOfReleasedRun(plan),
     drawn: Object.fromEntries(given.map((name) => [name, config[name]])),
   };
 }
 
 /** A store that is fuzzed in several sizes has no fixed members. */
-function allowsNodes({ nodes, largerSizes }: StoreSearch, drawn: DrawnSettings): boolean {
-  return nodes === undefined || largerSizes !== undefined || String(drawn.nodes) === String(nodes);
+function allowsNodes({ nodes, largerSizes }: StoreSearch, { drawn, hasOwnSize }: DrawnTest): boolean {
+  if (nodes === undefined || String(drawn.nodes) === String(nodes)) return true;
+  return largerSizes !== undefined && (largerSizes.length > 0 || hasOwnSize);
 }
 
 function resized({ nodes = 3 }: DrawnSettings): Omission {
@@ -95,14 +102,13 @@ function withoutIgnored(
   return workload.name === actions && !mayKeepConnections(search, workload) ? others : drawn;
 }
 
-/** Whether this campaign could have drawn the test. */
+/** Whether this campaign could have drawn the test, apart from its nodes. */
 function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnSettings): boolean {
   const { nemesis, skipCalls = [], settings } = drawn;
   const allowed = { ...search, faults: [...search.faults, ...(search.undrawnFaults ?? [])] };
   const hasValue = ([name = '', value = '']: string[]) => search.settings?.[name]?.includes(value) === true;
   return (
     nemesis?.every((entry) => entry === 'none' || allowsTarget(allowed, entry)) === true &&
-    allowsNodes(search, drawn) &&
     (drawn.maxOutageMs ?? 0) <= (search.maxOutageMs ?? Infinity) &&
     (drawn.faultCalls?.includes(awaitWriteCall) !== true || !isPacedByUser(search)) &&
     (drawn.largeValueBytes ?? 0) <= (search.largeValueBytes ?? 0) &&

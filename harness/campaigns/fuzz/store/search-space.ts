@@ -41,7 +41,7 @@ export interface StoreSearch {
   readonly backends?: readonly string[];
   /** If absent, the cluster size is random. */
   readonly nodes?: NonNullable<SavedConfig['nodes']>;
-  /** Some trials have one of these numbers of nodes instead. */
+  /** Some trials have one of these numbers of nodes instead. Present if `nodes` comes from a list of sizes. */
   readonly largerSizes?: readonly number[];
   /** Its nodes must not all lose power at once. */
   readonly syncsLater?: boolean;

@@ -50,7 +50,7 @@ async function plannedSearch(options: SearchOptions, onlySize?: number): Promise
     workloads: [],
     ...searchedFaults(system, options, nodeCount(nodes ?? 3)),
     ...defined({ nodes, maxOutageMs: options.maxOutageMs }),
-    ...(largerSizes.length > 0 && { largerSizes }),
+    ...(smallest !== undefined && { largerSizes }),
     ...(serverRoles(system).every((role) => role.system.syncsLater === true) && { syncsLater: true }),
     backends: (system.roles ?? [])
       .filter(({ clientNodes, isOneShot }) => clientNodes.length === 0 && isOneShot !== true)
