@@ -34,3 +34,13 @@ it('opens a gate with the counts of its guarantees', async () => {
     evidence: { count: 20, unit: 'restarts' },
   });
 });
+
+it('opens a gate with the levels of its omissions and the parts of its opening', async () => {
+  const gate = await stored('gate-with-levels');
+  const { conclusion, omissions } = concludeGate(gate, today);
+  expect(conclusion).toBe('unknown');
+  expect(omissions).toContainEqual(
+    expect.objectContaining({ level: 'detail', name: 'fuzzing with --time-limit' }),
+  );
+  expect(JSON.stringify(gate.campaign)).toContain('"opening":["power loss"]');
+});

@@ -88,6 +88,11 @@ it('names a follower whose status lost its index', async () => {
   expect(excused?.map(({ signature }) => signature)).toContain('whether n2 caught up after the last heal');
 });
 
+it('opens a run with deletes and large values', async () => {
+  const { conclusion, reason } = await verdictOf(join(import.meta.dirname, 'testdata/large-values-run'));
+  expect([conclusion, reason]).toEqual(['valid', expect.stringContaining('linearizable')]);
+});
+
 it('knows the HTTP statuses, the added warm-up and the misspelled field of a run', async () => {
   const { reason, excused } = await verdictOf(join(import.meta.dirname, 'testdata/ignored-status-run'));
   expect(reason).toMatch(/^the adapter may have ignored an error: .* HTTP 503; lost write on key k1000014/);
