@@ -53,11 +53,12 @@ class Survey {
   }
 
   result(): Dialect {
+    const elections = this.#elections.result();
     return {
       ...this.#spelling.result(),
-      ...this.#elections.result(),
+      ...elections,
       ...this.#replies.result(),
-      loggedChanges: this.#changes.result(),
+      loggedChanges: this.#changes.result(elections.voters.size),
     };
   }
 }

@@ -66,7 +66,9 @@ export class ChangeSurvey {
   }
 
   /** In order of term and index. */
-  result(): readonly LoggedChange[] {
+  result(voterCount: number): readonly LoggedChange[] {
+    // Entries that were never sent hold at most one change, which lowers the majority only of an even number.
+    const doubtsMissingEntries = this.#hasUnreadEntries || voterCount % 2 === 0;
     const terms = [...this.#terms].filter(
       ([term, { areAllRead }]) =>
         term > 0 && (term >= this.#firstTerm || (term >= this.#firstUnreadTerm && !areAllRead)),
@@ -82,7 +84,7 @@ export class ChangeSurvey {
         restatesMembers = false;
       for (const entry of configurations)
         if (!restatesMembers || entry.index !== entries.firstIndex) changes.push(entry);
-      if (this.#hasUnreadEntries && !entries.areAllRead) changes.push({ index: entries.lastIndex, term });
+      if (doubtsMissingEntries && !entries.areAllRead) changes.push({ index: entries.lastIndex, term });
     }
     return changes;
   }

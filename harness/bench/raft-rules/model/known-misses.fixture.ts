@@ -27,7 +27,7 @@ const roundsMayBeHidden =
 
 export const knownMisses: readonly KnownMiss[] = [
   {
-    seed: 2502,
+    seed: 100_917,
     property: acceptsChangingMembers,
     problem: 'false breach',
     rule: 'commit-without-majority',

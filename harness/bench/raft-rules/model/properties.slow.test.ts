@@ -126,6 +126,10 @@ describe('the checker', { timeout }, () => {
     expect(acceptsChangingMembers(503_615)).toBe('holds');
   });
 
+  it.each([103_476, 602_538])('accepts a leader of four whose log has an unsent removal, seed %i', (seed) => {
+    expect(acceptsChangingMembers(seed)).toBe('holds');
+  });
+
   it.each(bugNames)('finds %s, with and without habits', (bug) => {
     expect(firstSeedThatShows(bug, [], maxSearchSeed)).toBeDefined();
     // A short run deals the habits out among the bugs.
