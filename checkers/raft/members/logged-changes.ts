@@ -65,14 +65,17 @@ export class ChangeSurvey {
     return ofTerm;
   }
 
+  #areFounding(term: number, { areAllRead, lastIndex }: TermEntries): boolean {
+    // A change is never the first entry of a log.
+    const mayHideChange = term >= this.#firstUnreadTerm && !areAllRead && lastIndex > 1;
+    return term < this.#firstTerm && !mayHideChange;
+  }
+
   /** In order of term and index. */
   result(voterCount: number): readonly LoggedChange[] {
     // Entries that were never sent hold at most one change, which lowers the majority only of an even number.
     const doubtsMissingEntries = this.#hasUnreadEntries || voterCount % 2 === 0;
-    const terms = [...this.#terms].filter(
-      ([term, { areAllRead }]) =>
-        term > 0 && (term >= this.#firstTerm || (term >= this.#firstUnreadTerm && !areAllRead)),
-    );
+    const terms = [...this.#terms].filter(([term, entries]) => term > 0 && !this.#areFounding(term, entries));
     const changes: LoggedChange[] = [];
     // A leader may change the members only after it has committed an entry of its own term. Some stores write the members as that
     // entry, in their first term or in all.

@@ -22,6 +22,8 @@ const entryMayBeCommitted =
   'An unreadable append to another node raises the highest index that may be committed, so that it covers the missing entry. The follower then receives an unrecognized message, such as a forwarded call, which may carry any committed entry.';
 const entryMayBeCompacted =
   'Files without times are read one after another, so an early unreadable append may have told the follower a commit index from late in an earlier file. The follower may then have compacted the entry, which excuses its refusal.';
+const membersMayHaveChanged =
+  "Unreadable entries may have changed the members, so a leader's commit no longer shows that it needed its own copy.";
 const roundsMayBeHidden =
   'With the unreadable messages, neither the shapes nor the elections rule out unmarked pre-votes.';
 
@@ -241,7 +243,21 @@ export const knownMisses: readonly KnownMiss[] = [
     property: keepsDoubtLocal,
     problem: "hidden by other nodes' messages",
     rule: 'vote-for-older-log',
+    reason: membersMayHaveChanged,
+  },
+  {
+    seed: 11_924,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'entries-forgotten',
+    reason: membersMayHaveChanged,
+  },
+  {
+    seed: 14_302,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'entries-forgotten',
     reason:
-      "Unreadable entries may have changed the members, so n1's commit no longer shows that it needed its own copy.",
+      "With the unreadable messages, replies no longer seem to echo their request's index, so n3's refusal may answer an earlier append.",
   },
 ];
