@@ -312,8 +312,12 @@ describe("the nodes of a user's store", () => {
     };
     const calls = ['write', 'write', 'read', 'write', 'write', 'write', 'write'];
     expect(await callsUntilClosed((...args) => storeSystem(store).openClient(...args), calls)).toBe(1);
-    expect(await callsUntilClosed(storeSystem(store).openKeptClient, calls)).toBe(7);
-    expect(await callsUntilClosed(storeSystem({ ...store, definite: [] }).openKeptClient, calls)).toBe(1);
+    expect(await callsUntilClosed(storeSystem(store).openKeptClient, calls)).toBe(
+      object === 'actions' ? 1 : 7,
+    );
+    const rollsBack = { ...store, alwaysReconnect: false };
+    expect(await callsUntilClosed(storeSystem(rollsBack).openKeptClient, calls)).toBe(7);
+    expect(await callsUntilClosed(storeSystem({ ...rollsBack, definite: [] }).openKeptClient, calls)).toBe(1);
     expect(storeSystem({ ...store, alwaysReconnect: true }).openKeptClient).toBeUndefined();
   });
 

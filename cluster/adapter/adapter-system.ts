@@ -179,7 +179,10 @@ function withActions<Connection>(
     listsOutage: (text) => isListedInLog(text, (parts.adapter as ErrorLists).outageErrors),
     objects: { ...system.objects, [actions]: steps.map(({ name }) => name) },
     openClient: opener(system.openClient.bind(system), false),
-    ...(system.openKeptClient && { openKeptClient: opener(system.openKeptClient, true) }),
+    // Findings from versions up to 0.8 have `--keep-connections` even if a failed action leaves its transaction open.
+    ...(system.openKeptClient && {
+      openKeptClient: opener(system.openKeptClient, system.rollsBack === true),
+    }),
   };
 }
 

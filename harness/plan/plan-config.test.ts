@@ -14,6 +14,19 @@ afterAll(() => rm(directory, { recursive: true, force: true }));
 
 const planned = (...argv: string[]) => planConfig(configFromArgv(['test', 'register', ...argv]));
 
+it.each([
+  ['', true],
+  ['alwaysReconnect: false', false],
+])('warns that actions ignore --keep-connections with {%s}: %s', async (field, warns) => {
+  const system = join(directory, `actions-${warns}.mjs`);
+  await writeFile(
+    system,
+    `export default { name: 'a', start: () => ['true'], connect() {}, actions: { use() {} }, ${field} };`,
+  );
+  const { warnings } = await planConfig({ workload: 'actions', system, keepConnections: true });
+  expect(warnings.some((text) => text.startsWith('--keep-connections has no effect'))).toBe(warns);
+});
+
 describe('--follow-leader', () => {
   const store = `export default {
     name: 'leader-only',

@@ -1,5 +1,6 @@
 // Plans a test whose config may name files or a running cluster: loads the adapter, the workload and recorded faults, and finds the nodes.
 
+import { actions } from '../../checkers/actions/steps.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
@@ -75,6 +76,7 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     ...ignoredSettingWarnings(config, tested.summary),
     ...egressWarnings(tested.system, tested.summary.environment),
     ...unusedImageWarnings(tested, config),
+    ...reconnectWarnings(tested, config),
   ];
   // A campaign draws settings for its trials whether or not they use them.
   const plan = tested.stopOnCrash ? tested : { ...tested, notes: ignored };
@@ -115,6 +117,13 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     ...(recording.isOfRecovery && { samplesSmallRises: true }),
   };
   return { ...planned, plan: repeated, recording };
+}
+
+function reconnectWarnings({ system }: TestPlan, { workload, keepConnections }: TestConfig): string[] {
+  if (workload !== actions || keepConnections !== true || system.rollsBack === true) return [];
+  return [
+    '--keep-connections has no effect: a failed action may leave a transaction open; if yours do not, set alwaysReconnect: false in the adapter',
+  ];
 }
 
 async function planExact(config: TestConfig, recorded: PlanSummary | undefined): Promise<PlannedTest> {
