@@ -82,6 +82,17 @@ describe('an object for each operation', () => {
     expect([...history].map(({ type }) => type)).toEqual(['info', 'invoke', 'ok']);
   });
 
+  it('is refused among events, unless no client calls its function', () => {
+    const text = (f: string) =>
+      JSON.stringify([
+        { process: 'a', type: 'invoke', f: 'read' },
+        { process: 'a', type: 'ok', f: 'read' },
+        { process: 'b', type: 'ok', f, value: 9, start_ms: 1, end_ms: 2 },
+      ]);
+    expect(() => parseHistory(text('read'), 'h')).toThrow('process "b" completes read without invoking it');
+    expect(parseHistory(text('deploy'), 'h').history.length).toBe(3);
+  });
+
   it('is refused if the end of the file is missing, because calls may be in any order', () => {
     const [first, second] = records(names[0]!).map((record) => JSON.stringify(record));
     expect(() => parseHistory(`${first}\n${second?.slice(0, 20)}`, 'h')).toThrow(

@@ -47,6 +47,8 @@ export class ImportedHistory {
   #form: RecordForm | null | undefined;
   /** The first records, while they leave the form open. */
   readonly #held: { readonly fields: Fields; readonly place: Place }[] = [];
+  /** By named process and function, the first `ok` that came before any invocation by that process. */
+  readonly #uninvoked = new Map<string, Map<string, Place>>();
   /** Whether only per-process order is known, and not real-time order. Set before the first op. */
   hasSessionsOnly = false;
   #hasSessionsMark = false;
@@ -103,7 +105,7 @@ export class ImportedHistory {
       op.time = this.#times.next(op.time, this.builder.lastTime);
       const isUnnamed = op.process === '';
       const overlaps = this.renumbering.whileOpen.count;
-      if (typeof op.process === 'string') this.#resolveNamedProcess(op, op.process);
+      if (typeof op.process === 'string') this.#resolveNamedProcess(op, op.process, place);
       // The time and the process have been converted to numbers above.
       this.builder.append(op as NewOp);
       if (isUnnamed && this.renumbering.whileOpen.count > overlaps) {
@@ -195,6 +197,7 @@ export class ImportedHistory {
     }
     const notes = [...this.notes, ...this.#notes()];
     let history = this.builder.build();
+    this.#refuseUninvoked(history);
     const keyedBy = this.#keyed === undefined && this.style !== 'own' ? firstKeyedRead(history) : undefined;
     if (keyedBy !== undefined) {
       const { line } = this.#placeOf(keyedBy);
@@ -257,10 +260,29 @@ export class ImportedHistory {
    * A process with a name is a client if it invokes operations. Other named processes only report events and count as the
    * nemesis.
    */
-  #resolveNamedProcess(op: ImportedOperation, name: string): void {
+  #resolveNamedProcess(op: ImportedOperation, name: string, place: Place): void {
     const isClient = !/nemesis/i.test(name) && (op.type === 'invoke' || this.renumbering.names.has(name));
     op.process = isClient ? this.renumbering.named(name) : 'nemesis';
     if (!isClient && name !== 'nemesis' && name !== '') op.ext = { [marks.process]: name, ...op.ext };
+    if (isClient || op.type !== 'ok' || /nemesis/i.test(name) || name === '') return;
+    const places = this.#uninvoked.get(name) ?? new Map<string, Place>();
+    if (!places.has(op.f)) this.#uninvoked.set(name, places.set(op.f, place));
+  }
+
+  /** A process that completes the clients' calls is a client too, and its results must not go unchecked. */
+  #refuseUninvoked(history: History): void {
+    const otherFunctions = new Set<string>();
+    for (const [name, places] of this.#uninvoked) {
+      if (this.renumbering.names.has(name)) continue;
+      for (const [f, place] of places) {
+        if (!otherFunctions.has(f) && firstCall(history, f, () => true) !== undefined)
+          throw this.error(
+            `process ${quoted(name)} completes ${bare(f)} without invoking it; every completion needs an invocation before it`,
+            place,
+          );
+        otherFunctions.add(f);
+      }
+    }
   }
 
   #split(history: History): History {
