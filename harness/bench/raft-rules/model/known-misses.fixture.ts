@@ -23,7 +23,7 @@ const entryMayBeCommitted =
 const entryMayBeCompacted =
   'Files without times are read one after another, so an early unreadable append may have told the follower a commit index from late in an earlier file. The follower may then have compacted the entry, which excuses its refusal.';
 const membersMayHaveChanged =
-  "Unreadable entries may have changed the members, so a leader's commit no longer shows that it needed its own copy.";
+  'Unreadable entries may have changed the members, which leaves open what a leader could commit, and with whose copies.';
 const roundsMayBeHidden =
   'With the unreadable messages, neither the shapes nor the elections rule out unmarked pre-votes.';
 
