@@ -46,7 +46,7 @@ class Survey {
 
   add(event: RaftEvent): void {
     this.#elections.add(event);
-    if (event.kind === 'start') return;
+    if (event.kind === 'start') return this.#replies.addStart(event.node);
     this.#spelling.add(event.message);
     this.#replies.add(event);
     this.#changes.add(event);

@@ -82,6 +82,11 @@ export class ReplySurvey {
   readonly #ownTerms = { vote: false, log: false };
   readonly #surplus = new Poll();
 
+  /** A request to a node's earlier process cannot explain a later reply. */
+  addStart(node: string): void {
+    for (const requests of this.#received.of(node).values()) requests.unanswered = 0;
+  }
+
   add(event: Transfer): void {
     const { kind, node, peer, message, channel } = event;
     const requests = this.#received.of(node).of(peer);

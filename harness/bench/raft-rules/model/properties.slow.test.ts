@@ -130,6 +130,10 @@ describe('the checker', { timeout }, () => {
     expect(acceptsChangingMembers(seed)).toBe('holds');
   });
 
+  it('notices repeated replies although requests were open at a restart', () => {
+    expect(acceptsChangingMembers(703_669)).toBe('holds');
+  });
+
   it.each(bugNames)('finds %s, with and without habits', (bug) => {
     expect(firstSeedThatShows(bug, [], maxSearchSeed)).toBeDefined();
     // A short run deals the habits out among the bugs.
