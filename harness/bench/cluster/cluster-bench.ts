@@ -63,7 +63,8 @@ await reportUsageErrors(async () => {
         const ratios = registerResults.map(
           ({ perSecond }, i) => perSecond / (etcdResults[i]?.perSecond ?? Number.NaN),
         );
-        printRow(['', 'ratio', median(ratios).toFixed(2)]);
+        const range = ` (${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)})`;
+        printRow(['', 'ratio', median(ratios).toFixed(2), range]);
       }
     }
   } finally {
