@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { nodesOfTests } from '../gate/nodes-of-tests.ts';
 import { undrawnSizes } from './cluster-sizes.ts';
 import { type FuzzOptions, validateFuzzOptions } from './fuzz-options.ts';
 import { drawTest } from './store/draw-test.ts';
@@ -37,3 +38,7 @@ it.each([{ sizes: [] }, { sizes: [0] }, { sizes: [2.5] }, { sizes: [3], nodes: 3
     expect(() => validateFuzzOptions(options)).toThrow(/sizes/);
   },
 );
+
+it('takes a cluster beyond the limit of sizes from its test as nodes', () => {
+  expect(nodesOfTests([{ workload: 'broadcast', nodes: 25 }], {})).toEqual({ nodes: 25 });
+});

@@ -28,6 +28,8 @@ export interface FuzzOption extends Option {
 }
 
 export const defaultCorpus = 'faultline-corpus';
+/** Only Maelstrom nodes form larger clusters, which need `nodes`. */
+export const maxSize = 15;
 
 function needingSystem<const Row extends FuzzOption>(option: Row) {
   return { ...option, help: `with --system: ${option.help}`, needsSystem: true as const };
@@ -107,7 +109,7 @@ export const fuzzOptions = {
   }),
   sizes: needingSystem({
     flag: 'sizes',
-    type: type.integers(1, 15),
+    type: type.integers(1, maxSize),
     defaultText: '3,5',
     help: 'numbers of nodes, of which most trials have the smallest',
     effect: 'search',

@@ -2,7 +2,7 @@
 
 import { runningEnvironments } from '../../plan/settings/scopes.ts';
 import { minNodesOf } from '../../run/nemesis/registry.ts';
-import type { FuzzOptions } from '../fuzz/fuzz-options.ts';
+import { type FuzzOptions, maxSize } from '../fuzz/fuzz-options.ts';
 import { faultOf, largeClusterSize, nodeCount } from '../fuzz/store/search-space.ts';
 import type { GateTest } from './gate-config.ts';
 
@@ -26,7 +26,7 @@ export function nodesOfTests(
   if (nodeCount(largest) > 1 && own.nemesis?.some((entry) => !allowsFault(largest, entry))) return {};
   const sizes = [...new Set(clusters.map(nodeCount))];
   // A store may depend on the names of its nodes, which sizes do not have.
-  return typeof largest === 'number' ? { sizes } : { nodes: largest };
+  return typeof largest === 'number' && largest <= maxSize ? { sizes } : { nodes: largest };
 }
 
 /** The nodes of a running cluster are hosts, which a campaign does not use. */
