@@ -39,6 +39,6 @@ it.each([{ sizes: [] }, { sizes: [0] }, { sizes: [2.5] }, { sizes: [3], nodes: 3
   },
 );
 
-it('takes a cluster beyond the limit of sizes from its test as nodes', () => {
-  expect(nodesOfTests([{ workload: 'broadcast', nodes: 25 }], {})).toEqual({ nodes: 25 });
+it('keeps the default sizes for a test beyond their limit', () => {
+  expect(nodesOfTests([{ workload: 'broadcast', nodes: 25 }], {})).toEqual({ sizes: [3, 5] });
 });

@@ -6,9 +6,7 @@ import { type FuzzOptions, maxSize } from '../fuzz/fuzz-options.ts';
 import { faultOf, largeClusterSize, nodeCount } from '../fuzz/store/search-space.ts';
 import type { GateTest } from './gate-config.ts';
 
-type Cluster = NonNullable<GateTest['nodes']>;
-
-/** A test without `nodes` leaves the campaign its own sizes. */
+/** A test without `nodes`, or with too many, leaves the campaign its own sizes. */
 const defaultSizes = [3, largeClusterSize];
 
 /** None if the campaign has its own, or names a fault for which they are too small. */
@@ -18,15 +16,15 @@ export function nodesOfTests(
 ): Pick<FuzzOptions, 'nodes' | 'sizes'> {
   const started = tests.filter(startsItsNodes);
   if ((own.nodes ?? own.sizes) !== undefined || started.every(({ nodes }) => nodes === undefined)) return {};
-  const clusters = started.flatMap(({ nodes }): readonly Cluster[] =>
-    nodes === undefined ? defaultSizes : [nodes],
-  );
-  const largest = clusters.reduce((a, b) => (nodeCount(b) > nodeCount(a) ? b : a));
-  // A store that is only tested alone may not replicate, so more nodes would convict it.
-  if (nodeCount(largest) > 1 && own.nemesis?.some((entry) => !allowsFault(largest, entry))) return {};
-  const sizes = [...new Set(clusters.map(nodeCount))];
-  // A store may depend on the names of its nodes, which sizes do not have.
-  return typeof largest === 'number' && largest <= maxSize ? { sizes } : { nodes: largest };
+  const sizes = [...new Set(started.flatMap(sizesOf))];
+  const largest = Math.max(...sizes);
+  // A store that is only tested alone may not replicate, so more nodes would convict it, even in a trial of its corpus.
+  if (largest === 1) return { nodes: 1 };
+  return own.nemesis?.some((entry) => !allowsFault(largest, entry)) ? {} : { sizes };
+}
+
+function sizesOf({ nodes }: GateTest): readonly number[] {
+  return nodes === undefined || nodeCount(nodes) > maxSize ? defaultSizes : [nodeCount(nodes)];
 }
 
 /** The nodes of a running cluster are hosts, which a campaign does not use. */
@@ -34,9 +32,7 @@ function startsItsNodes({ environment }: GateTest): boolean {
   return [environment].flat().some((name = '') => !runningEnvironments.includes(name));
 }
 
-function allowsFault(cluster: Cluster, entry: string): boolean {
-  const hasNode = (name: string): boolean =>
-    typeof cluster === 'number' ? Number(name.slice(1)) <= cluster : cluster.includes(name);
+function allowsFault(size: number, entry: string): boolean {
   const targets: readonly string[] = entry.match(/\bn\d+\b/g) ?? [];
-  return minNodesOf(faultOf(entry)) <= nodeCount(cluster) && targets.every(hasNode);
+  return minNodesOf(faultOf(entry)) <= size && targets.every((name) => Number(name.slice(1)) <= size);
 }
