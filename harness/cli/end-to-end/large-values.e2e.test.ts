@@ -60,6 +60,12 @@ describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {
     expect(sentence).toMatch(/^INVALID: n2 did not catch up.* MB were sent to it in vain/);
   });
 
+  it('may be as large as the data of its leader', async () => {
+    const { sentence, excused = [] } = await test('resending', 'huge', flags);
+    expect(sentence).toMatch(/^VALID/);
+    expect(excused.map(({ excuse }) => excuse)).not.toContain('unchecked-follower');
+  });
+
   it('leaves its follower unchecked if it is unreadable, and no append follows', async () => {
     const { sentence, excused } = await test('resending', 'opaque', flags);
     expect(sentence).toMatch(/^VALID/);

@@ -53,6 +53,7 @@ async function waitFor(
       positions: () => ({ source: 'status', logs: positionsInStatus(samples) }),
       refresh,
       ...sending({}),
+      dataBytesFor: () => 0,
       lastSignOf: () => -Infinity,
       isGone: () => false,
       ...more,
@@ -101,6 +102,19 @@ it.each<[Partial<FutileTraffic>, number, number]>([
   expect(lagging).toMatchObject([{ node: 'n2', ...traffic }]);
   expect(seconds).toBeGreaterThanOrEqual(from);
   expect(seconds).toBeLessThan(to);
+});
+
+it.each<[string, Partial<Followers>]>([
+  ['from a leader with that much data', { dataBytesFor: () => 600e6 }],
+  ['in real time', { hasVirtualTime: false }],
+])('lets a snapshot of 800 MB finish %s', async (_, more) => {
+  const followerAt = (seconds: number) => (seconds < 100 ? frozen(seconds) : 120);
+  expect((await waitFor(followerAt, { ...sending({ sentBytes: 800e6 }), ...more })).lagging).toEqual([]);
+});
+
+it('names the bytes of a flood after the full wait in real time', async () => {
+  const atEnd = await waitFor(frozen, { ...sending({ sentBytes: 800e6 }), hasVirtualTime: false });
+  expect(atEnd).toMatchObject({ lagging: [{ node: 'n2', sentBytes: 800e6 }], seconds: 132 });
 });
 
 it('waits in full for a node that is sent less', async () => {

@@ -4,7 +4,7 @@ import { timedOutFinalPhase } from '../../../checkers/faults/final-timeout.ts';
 import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
 import type { LaggingFollower, UncheckedFollower } from '../verdict/recorded-facts.ts';
 import type { Timeline } from '../verdict/timeline.ts';
-import { type FutileTraffic, isLoop } from './futile-traffic.ts';
+import { type FutileTraffic, isFlood, isLoop } from './futile-traffic.ts';
 import {
   type FaultTimes,
   type Lag,
@@ -42,6 +42,8 @@ export interface Followers {
   readonly systemCalls?: (() => number) | undefined;
   readonly positions: () => SeenPositions;
   readonly trafficTo: (node: string, since: number) => FutileTraffic;
+  /** The size of the largest data directory of the other nodes, or 0 if that is unknown. */
+  readonly dataBytesFor: (node: string) => number;
   /** When a message last implied that the node is behind. */
   readonly lastSignOf: (lag: Lag) => number;
   /** Asks the nodes for their positions. */
@@ -119,7 +121,10 @@ function weighLag(lag: Lag, seen: SeenPositions, wait: Wait): readonly Waited[] 
   const leftMs = cutOffReason === undefined ? wait.waitMs() - waitedMs : 0;
   if (cutOffReason === undefined) {
     const traffic = wait.trafficTo(node, since);
-    if (isLoop(traffic, { owed, waitedMs, finalTimeoutMs }))
+    // In real time, a flood does not make the wait take longer, so it is no reason to end it early.
+    const mayEnd = wait.hasVirtualTime || leftMs <= 0;
+    const isFlooded = mayEnd && isFlood(traffic.sentBytes, finalTimeoutMs, () => wait.dataBytesFor(node));
+    if (isFlooded || isLoop(traffic, { owed, waitedMs, finalTimeoutMs }))
       return [{ fact: { ...fact, ...traffic }, leftMs: 0 }];
     if (leftMs > 0 || msUntil(seenAt) >= waitedMs / 2) return [{ fact, leftMs }];
   }

@@ -21,6 +21,8 @@ const maxFutileBytes = 100e6;
 const minBytesOf = { snapshot: 5e6, refusal: 16e3 };
 /** Bytes use up the final timeout as time does, since a fast loop would take minutes of CPU time to reach its end. */
 const bytesPerMs = 16e3;
+/** Allows for an encoding as text, and for a transfer that starts over. */
+const maxCopies = 3;
 const minHeartbeatMs = 8;
 const maxResentEntries = maxRecordedItems / 4;
 
@@ -32,13 +34,17 @@ interface Wait {
 
 /** A correct leader may also resend for a while, as when its follower is busy with the first copy, so it gets one final timeout. */
 export function isLoop(traffic: FutileTraffic, { owed, waitedMs, finalTimeoutMs }: Wait): boolean {
-  const { sentBytes, snapshots, refusals } = traffic;
+  const { snapshots, refusals } = traffic;
   // A correct leader may go back through its whole log, one entry at a time.
   const needlessRefusals = refusals - 2 * owed;
   const bytes = Math.max(snapshots * minBytesOf.snapshot, needlessRefusals * minBytesOf.refusal);
-  // Bytes alone may belong to one slow transfer, so only a flood of them ends the wait.
-  const isFlooded = sentBytes >= Math.max(maxFutileBytes, finalTimeoutMs * bytesPerMs);
-  return isFlooded || (bytes >= maxFutileBytes && waitedMs >= finalTimeoutMs);
+  return bytes >= maxFutileBytes && waitedMs >= finalTimeoutMs;
+}
+
+/** Bytes alone may belong to one slow transfer, so they must far exceed the data that there is to transfer. */
+export function isFlood(sentBytes: number, finalTimeoutMs: number, dataBytes: () => number): boolean {
+  if (sentBytes < Math.max(maxFutileBytes, finalTimeoutMs * bytesPerMs)) return false;
+  return sentBytes >= maxCopies * dataBytes();
 }
 
 export function futileRounds(

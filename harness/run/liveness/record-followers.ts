@@ -1,6 +1,7 @@
 // Connects the wait for followers to a running test.
 
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
+import type { Environment } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { Clock } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
@@ -16,6 +17,7 @@ import { lastSignOfLag } from './signs-of-lag.ts';
 
 interface Run {
   readonly plan: TestPlan;
+  readonly environment: Environment;
   readonly time: RunTime;
   readonly state: RunState;
   readonly raft: RaftWatch;
@@ -30,7 +32,7 @@ interface Observers {
 }
 
 export async function recordFollowers(
-  { plan, time, state, raft }: Run,
+  { plan, environment: { nodes }, time, state, raft }: Run,
   { clock, sampler, extraMs, lifecycle }: Observers,
 ): Promise<void> {
   const { declaresRaft, environment } = plan.summary;
@@ -71,6 +73,8 @@ export async function recordFollowers(
         ...futileRounds(recording()?.events ?? [], node, since),
         sentBytes: declaresRaft === true ? raft.bytesSentTo(node, since) : 0,
       }),
+      dataBytesFor: (node) =>
+        Math.max(0, ...nodes.filter(({ name }) => name !== node).map((peer) => peer.dataBytes?.() ?? 0)),
       lastSignOf: (lag) => lastSignOfLag(recording()?.events ?? [], lag),
       refresh: async () => sampler?.sampleAgain(),
       isGone: (node) => !isBack(node) || lifecycle.isGone(node),

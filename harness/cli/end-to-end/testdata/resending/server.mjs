@@ -1,12 +1,14 @@
 // n1 leads for good, and sends an empty Raft entry for each write. A follower that has restarted needs a snapshot of 5 MB.
 // With the habit `drops`, it rejects each one for its size. With `burst`, it installs them, but the leader sends twenty at once.
 // With `opaque`, the snapshot is unreadable and arrives after the last write, and the leader sends no heartbeats.
+// With `huge`, the leader first transfers a file of 60 MB, in hexadecimal, which the follower needs a while to install.
 import { EventEmitter, once } from 'node:events';
+import { createReadStream, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const [habit, name, listen, ...peers] = process.argv.slice(2);
+const [habit, name, data, listen, ...peers] = process.argv.slice(2);
 const [host, port] = listen.split(':');
 const term = 1;
 const values = new Map();
@@ -30,8 +32,17 @@ async function sendOpaqueSnapshot(peer) {
   return commit;
 }
 
+async function sendFile(peer) {
+  await sleep(3000);
+  writeFileSync(`${data}/snapshot`, Buffer.alloc(60e6, 1));
+  for await (const chunk of createReadStream(`${data}/snapshot`, { highWaterMark: 2e6 }))
+    await fetch(`http://${peer}/blob`, { method: 'POST', body: chunk.toString('hex') });
+  await sleep(5000);
+}
+
 async function sendSnapshot(peer) {
   if (habit === 'opaque') return sendOpaqueSnapshot(peer);
+  if (habit === 'huge') await sendFile(peer);
   const last = commit;
   const snapshot = { leaderId: name, lastIncludedIndex: last, lastIncludedTerm: term, data: 'x'.repeat(5e6) };
   await Promise.all(Array.from({ length: habit === 'burst' ? 20 : 1 }, () => call(peer, 'InstallSnapshot', snapshot)));

@@ -10,7 +10,7 @@ export default {
   name: 'resending',
   raft: true,
   clientsFollowLeader: true,
-  start: ({ name, listen, peers }) => [process.execPath, `${import.meta.dirname}/server.mjs`, process.env.HABIT, name, listen.client, ...peers.map(({ client }) => client)],
+  start: ({ name, data, listen, peers }) => [process.execPath, `${import.meta.dirname}/server.mjs`, process.env.HABIT, name, data, listen.client, ...peers.map(({ client }) => client)],
   read: (node, key, signal) => post(node, { key }, signal),
   write: (node, key, value, signal) => post(node, { key, value }, signal),
 };
