@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { describe, expect, it, vi } from 'vitest';
 import type { Node } from '../../harness/core/environment.ts';
+import { version } from '../../harness/run/version.ts';
 import { SwitchWatch } from '../released/adapter/own-switches.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { fieldShapes } from './field-shapes.ts';
@@ -16,12 +17,12 @@ const withRole = (db: object) => ({ roles: { db, app: {} }, clients: 'app' });
 const fault = { about: 'flushes', start: nothing, stop: nothing };
 
 describe('the member faultline', () => {
-  it.each(['0.8', '0.8.0', '0.8.3'])('pins with %s', (faultline) => {
+  it.each(['0.8', '0.8.0', '0.8.3', '0.9', version()])('pins with %s', (faultline) => {
     for (const layout of [{}, withRole({})])
       expect(unpinned({ faultline, ...layout })).toMatchObject({ pin: '0.8', definitionWarnings: [] });
   });
 
-  it.each(['0.9', '0.10', '1.0.0'])('is refused with %s', (faultline) => {
+  it.each(['0.10', '1.0.0'])('is refused with %s', (faultline) => {
     expect(() => unpinned({ faultline })).toThrow('upgrade Faultline');
   });
 

@@ -7,6 +7,13 @@ export type PinnedVersion = (typeof pinnedVersions)[number];
 
 export const latestPin: PinnedVersion = '0.8';
 
+/** The releases since then, oldest first. They add nothing, so their numbers mean the latest pin. */
+const laterReleases = ['0.9'] as const;
+
+export type LaterRelease = (typeof laterReleases)[number];
+
+const latestRelease = laterReleases.at(-1) ?? latestPin;
+
 /** The major and minor number of a version such as `'0.8'` or `'0.8.3'`. Undefined for any other value. */
 function releaseOf(value: unknown): readonly [number, number] | undefined {
   const match = typeof value === 'string' ? /^(\d+)\.(\d+)(?:\.\d+)?$/.exec(value) : null;
@@ -19,17 +26,18 @@ export function findVersion<Version extends string>(
   value: unknown,
 ): Version | undefined {
   const release = releaseOf(value)?.join('.');
-  return versions.find((version) => version === release);
+  const meant = laterReleases.some((later) => later === release) ? latestPin : release;
+  return versions.find((version) => version === meant);
 }
 
 export function parsePin(value: unknown): PinnedVersion | undefined {
   return findVersion(pinnedVersions, value);
 }
 
-/** A clause without its subject if the value is a version after the latest pin, and otherwise `undefined`. */
+/** A clause without its subject if the value is a version after this release, and otherwise `undefined`. */
 export function findNewerPin(value: unknown): string | undefined {
   const [major, minor] = releaseOf(value) ?? [0, 0];
-  const [latestMajor, latestMinor] = releaseOf(latestPin) ?? [0, 0];
+  const [latestMajor, latestMinor] = releaseOf(latestRelease) ?? [0, 0];
   if ((major - latestMajor || minor - latestMinor) <= 0) return undefined;
-  return `is written for Faultline ${String(value)}, but this installation supports versions up to ${latestPin}; upgrade Faultline`;
+  return `is written for Faultline ${String(value)}, but this installation supports versions up to ${latestRelease}; upgrade Faultline`;
 }

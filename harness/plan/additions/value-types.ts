@@ -1,13 +1,15 @@
 // The values of `--faultline` and `--without`.
 
 import { UsageError } from '../../core/errors.ts';
-import { findNewerPin, findVersion } from '../../core/pinned-versions.ts';
+import { findNewerPin, findVersion, type LaterRelease } from '../../core/pinned-versions.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import type { TestVersion } from '../../run/additions.ts';
 import { keywords, oneOf, type ValueType } from '../settings/value-types.ts';
 import { additionNames, additions, testVersions } from './table.ts';
 
-export const testVersion: ValueType<TestVersion | `${TestVersion}.${number}`, 'text'> = {
+type Release = TestVersion | LaterRelease;
+
+export const testVersion: ValueType<Release | `${Release}.${number}`, 'text'> = {
   ...oneOf(testVersions),
   placeholder: 'VERSION',
   findChoice: (text) => findVersion(testVersions, text),
