@@ -1,0 +1,63 @@
+// The example node: a toy store, so that the adapter runs as it is. Delete this
+// file once the adapter starts your own system.
+import { openSync, readFileSync, truncateSync, writeSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+// The primary holds all data and gets no third argument. Other nodes forward to it.
+const [listen, dataDirectory, primary] = process.argv.slice(2);
+
+/** Each operation maps the current value of a key to [new value, result]. */
+const operations = {
+  read: (current) => [current, current],
+  write: (_current, value) => [value],
+  cas: (current, [from, to]) => (current === from ? [to, true] : [current, false]),
+  delete: () => [undefined],
+};
+
+const values = new Map();
+function apply({ f, key, value }) {
+  const [next, result = null] = operations[f](values.get(key), value);
+  values.set(key, next);
+  return JSON.stringify(result);
+}
+
+// Operations are synced to this log before they are acknowledged, and replayed on restart.
+const logPath = `${dataDirectory}/operations.jsonl`;
+const log = openSync(logPath, 'as');
+// A power loss can tear the last entry, which was never acknowledged.
+const bytes = readFileSync(logPath);
+const end = bytes.lastIndexOf('\n') + 1;
+truncateSync(logPath, end);
+for (const entry of bytes.toString('utf8', 0, end).split('\n')) {
+  if (entry) apply(JSON.parse(entry));
+}
+
+let isPrimaryReachable = true;
+
+async function handle(request) {
+  const body = await text(request);
+  if (request.method === 'GET') return [200, 'pong'];
+  if (!primary) {
+    writeSync(log, `${body}\n`);
+    return [200, apply(JSON.parse(body))];
+  }
+  // The request is not forwarded, so this failure is definite.
+  if (!isPrimaryReachable) return [200, apply(JSON.parse(body))];
+  const reply = await fetch(`http://${primary}`, { method: 'POST', body });
+  return [reply.status, await reply.text()];
+}
+
+const [host, port] = listen.split(':');
+createServer(async (request, response) => {
+  // After any other error, the operation may or may not have taken effect.
+  const [status, body] = await handle(request).catch((error) => [500, String(error)]);
+  response.writeHead(status).end(body);
+}).listen(Number(port), host);
+
+while (primary) {
+  await sleep(250);
+  const ping = fetch(`http://${primary}`, { signal: AbortSignal.timeout(500) });
+  isPrimaryReachable = await ping.then((reply) => reply.text()).then(Boolean, () => false);
+}

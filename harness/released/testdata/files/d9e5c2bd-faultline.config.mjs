@@ -1,0 +1,35 @@
+// Use 1 for a system that does not replicate its data.
+const nodes = 3;
+const faults = nodes > 1 ? ['partition', 'kill', 'pause'] : ['kill', 'pause'];
+
+/** @type {import('faultline').GateConfig} */
+export default {
+  // A command that names a workload or a system ignores this file, as do `fuzz` and a gate that flags alone describe.
+  // Remove this line to always use it.
+  fallback: true,
+  tests: {
+    store: {
+      // Without `workload`, it runs every workload that the adapter supports.
+      workload: 'queue',
+      system: "./rabbitmq.mjs",
+      environment: 'docker',
+      nodes,
+      nemesis: faults,
+      seeds: '1..2',
+      timeLimitMs: 20_000,
+    },
+  },
+  // After these tests, the gate searches for bugs with randomized ones, as `faultline fuzz` does.
+  fuzz: {
+    for: '5m',
+    minTrials: 3,
+    workload: 'queue',
+    // The simulator has more faults, and is faster. It needs the store installed on this machine, or an image.
+    environment: 'docker',
+    // Some trials have five nodes. Remove this line if your store's members are fixed.
+    sizes: nodes === 3 ? [3, 5] : [nodes],
+    // Remove this line once your store handles failed disk writes.
+    except: ['disk-error', 'disk-full'],
+  },
+  requiredFaults: faults,
+};
