@@ -12,7 +12,7 @@ export function diskUsage(path: string): number {
     if (!stats.isDirectory()) return Math.min(stats.size, stats.blocks * blockBytes);
     return readdirSync(path).reduce((sum, name) => sum + diskUsage(join(path, name)), 0);
   } catch {
-    // The node has removed it meanwhile, or lets nobody else read it.
+    // The file was deleted during the walk, or is unreadable.
     return 0;
   }
 }

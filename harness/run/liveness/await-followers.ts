@@ -121,7 +121,7 @@ function weighLag(lag: Lag, seen: SeenPositions, wait: Wait): readonly Waited[] 
   const leftMs = cutOffReason === undefined ? wait.waitMs() - waitedMs : 0;
   if (cutOffReason === undefined) {
     const traffic = wait.trafficTo(node, since);
-    // In real time, a flood does not make the wait take longer, so it is no reason to end it early.
+    // Ending the wait early saves CPU time only in the simulator.
     const mayEnd = wait.hasVirtualTime || leftMs <= 0;
     const isFlooded = mayEnd && isFlood(traffic.sentBytes, finalTimeoutMs, () => wait.dataBytesFor(node));
     if (isFlooded || isLoop(traffic, { owed, waitedMs, finalTimeoutMs }))
