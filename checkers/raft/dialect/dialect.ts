@@ -3,6 +3,7 @@
 
 import { DefaultMap } from '../collections.ts';
 import { groupOf, type RaftEvent } from '../events.ts';
+import { Backlogs } from '../members/backlogs.ts';
 import { ChangeSurvey, type LoggedChange } from '../members/logged-changes.ts';
 import { eventsPerSlice, type Sliced } from '../slices.ts';
 import { type ElectionHabits, ElectionSurvey } from './election-habits.ts';
@@ -11,7 +12,7 @@ import { type Spelling, SpellingSurvey } from './spelling.ts';
 
 export type Dialect = Spelling &
   ElectionHabits &
-  ReplyHabits & { readonly loggedChanges: readonly LoggedChange[] };
+  ReplyHabits & { readonly loggedChanges: readonly LoggedChange[]; readonly backlogs: Backlogs };
 
 /** By the name of the group. If there is only one, all events belong to it. */
 export function* dialectsOf(events: Iterable<RaftEvent>): Sliced<ReadonlyMap<string, Dialect>> {
@@ -43,6 +44,7 @@ class Survey {
   readonly #elections = new ElectionSurvey();
   readonly #replies = new ReplySurvey();
   readonly #changes = new ChangeSurvey();
+  readonly #backlogs = new Backlogs();
 
   add(event: RaftEvent): void {
     this.#elections.add(event);
@@ -50,6 +52,7 @@ class Survey {
     this.#spelling.add(event.message);
     this.#replies.add(event);
     this.#changes.add(event);
+    this.#backlogs.add(event);
   }
 
   result(): Dialect {
@@ -59,6 +62,7 @@ class Survey {
       ...elections,
       ...this.#replies.result(),
       loggedChanges: this.#changes.result(elections.voters.size),
+      backlogs: this.#backlogs,
     };
   }
 }

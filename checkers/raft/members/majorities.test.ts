@@ -30,6 +30,12 @@ function fiveNodes(votersOnly = false) {
       leaderCommit = log.length;
       append(followers[0] ?? 'n5');
     },
+    /** The leader has nothing left to send. */
+    idle() {
+      const prev = { prevLogIndex: log.length, prevLogTerm: term };
+      nodes.send(leader, 'n2', { term, ...prev, entries: [], leaderCommit });
+      nodes.send('n2', leader, { term, success: true });
+    },
     request(target: string, members: string[], meanwhile = () => {}) {
       const from = nodes.events.length;
       cluster.commit(members, configuration);
@@ -84,7 +90,29 @@ describe('a requested change', () => {
     c.commit(all);
     for (let left = 4; left >= size; left--) c.request(`n${left + 1}`, first(left));
     c.commit(first(copies));
+    c.idle();
     expect(c.rules()).toEqual(rules);
+  });
+
+  it('shows that no removal was in the backlog before it', () => {
+    const c = fiveNodes();
+    c.commit(all);
+    c.request('n5', first(4));
+    c.commit(first(2));
+    c.request('n4', first(3));
+    expect(c.rules()).toEqual(['commit-without-majority']);
+  });
+
+  it('to four members may be followed by a removal that is still in the backlog', () => {
+    const c = fiveNodes();
+    c.commit(all);
+    c.request('n5', first(4));
+    c.idle();
+    c.commit(first(2));
+    expect(c.rules()).toEqual([]);
+    expect(c.findings().doubts).toMatchObject([{ what: 'the exact size of a majority' }]);
+    c.idle();
+    expect(c.rules()).toEqual(['commit-without-majority']);
   });
 
   it.each([

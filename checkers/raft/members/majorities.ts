@@ -185,6 +185,11 @@ export class Majorities {
     return count >= majorityOf(possible.length);
   }
 
+  /** Whether so many nodes would be a majority after the removal of one voter. */
+  isEnoughAfterRemoval(count: number, { term }: Mandate): boolean {
+    return count >= minSelfMadeSize && 2 * count === this.#voters.confirmedIn(term).length;
+  }
+
   #revise(mandate: Mandate, isCurrent: boolean): void {
     mandate.voters = this.#voters.presumedIn(mandate.term);
     const confirmed = isCurrent ? this.#voters.confirmedIn(mandate.term).length : 0;

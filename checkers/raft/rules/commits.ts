@@ -106,8 +106,13 @@ export class CommitRules {
       return undefined;
     }
     const holders = this.#replicas.holders(reign, index, 'possible');
+    const copies = holders.length + 1;
+    if (!isJustified && copies < quorum && this.#knowledge.mayHaveRemovedVoter(reign, index, copies)) {
+      this.#knowledge.countMajority('commit-without-majority', reign, copies);
+      return undefined;
+    }
     if (isJustified && this.#isOwn(reign, entry))
-      this.#knowledge.countMajority('commit-without-majority', reign, holders.length + 1);
+      this.#knowledge.countMajority('commit-without-majority', reign, copies);
     else this.#knowledge.count('commit-without-majority');
     const firstNew = this.#knowledge.entryOf(
       reign,
@@ -119,7 +124,7 @@ export class CommitRules {
 
     const causes = this.#replicas.lastAcknowledgments(reign);
     const committed = `as the leader of term ${term}, ${leader} committed ${entryText(entry)}`;
-    if (holders.length + 1 >= quorum) {
+    if (copies >= quorum) {
       const fact = `${committed} before a majority had acknowledged an entry of its own term to it`;
       return finding('old-term-committed', fact, [reign.since, ...causes], index);
     }

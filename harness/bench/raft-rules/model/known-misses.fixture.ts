@@ -29,14 +29,6 @@ const roundsMayBeHidden =
 
 export const knownMisses: readonly KnownMiss[] = [
   {
-    seed: 100_917,
-    property: acceptsChangingMembers,
-    problem: 'false breach',
-    rule: 'commit-without-majority',
-    reason:
-      'The leader of four nodes acts on its removal of one, and the run ends before it has sent that entry. A store with the bug would send the same messages.',
-  },
-  {
     seed: 4812,
     property: acceptsChangingMembers,
     problem: 'false breach',
@@ -236,6 +228,13 @@ export const knownMisses: readonly KnownMiss[] = [
     property: keepsDoubtLocal,
     problem: "hidden by other nodes' messages",
     rule: 'term-decreased',
+    reason: roundsMayBeHidden,
+  },
+  {
+    seed: 19_036,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'two-votes',
     reason: roundsMayBeHidden,
   },
   {

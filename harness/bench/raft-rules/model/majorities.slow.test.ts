@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkExecution } from './check-execution.ts';
+import { correctScenario } from './properties.ts';
 import { type Bug, bugs } from './raft/bugs.ts';
 import { type Execution, execute } from './raft/cluster.ts';
 import type { Habit } from './raft/habits.ts';
@@ -33,4 +34,29 @@ describe.each<Bug>(['two-votes-elect', 'two-copies-commit'])('%s, after a config
     );
     expect(found.length).toBeGreaterThan(share * affected.length);
   });
+});
+
+it('accepts four nodes whose run ends just before a change is sent', { timeout: 120_000 }, () => {
+  let checked = 0;
+  for (const seed of seeds) {
+    const habits: Habit[] = [
+      ...correctScenario(seed).habits,
+      'four-nodes',
+      'changes-itself',
+      'restates-members',
+    ];
+    const execution = execute({ seed, habits });
+    const end = execution.trace.findIndex((event) => {
+      const message = event.kind === 'send' ? event.packet.message : undefined;
+      return message?.type === 'append' && message.entries.some(({ command }) => command === 'change');
+    });
+    if (end < 0) continue;
+    const { breaches } = checkExecution({ ...execution, trace: execution.trace.slice(0, end) }, fullSpelling);
+    expect(
+      breaches.map(({ rule }) => rule),
+      `seed ${seed}`,
+    ).not.toContain('commit-without-majority');
+    checked++;
+  }
+  expect(checked).toBeGreaterThan(seeds.length / 2);
 });

@@ -126,9 +126,12 @@ describe('the checker', { timeout }, () => {
     expect(acceptsChangingMembers(503_615)).toBe('holds');
   });
 
-  it.each([103_476, 602_538])('accepts a leader of four whose log has an unsent removal, seed %i', (seed) => {
-    expect(acceptsChangingMembers(seed)).toBe('holds');
-  });
+  it.each([100_917, 103_476, 602_538])(
+    'accepts a leader of four whose log has an unsent removal, seed %i',
+    (seed) => {
+      expect(acceptsChangingMembers(seed)).toBe('holds');
+    },
+  );
 
   it('notices repeated replies although requests were open at a restart', () => {
     expect(acceptsChangingMembers(703_669)).toBe('holds');

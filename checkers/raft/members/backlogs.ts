@@ -1,0 +1,41 @@
+// Finds the commits that a leader made while its log may have had entries that it never sent. One of those may have removed a member.
+
+import { endOf, type Transfer } from '../events.ts';
+
+export class Backlogs {
+  /** By term, the highest index that its leader has sent. */
+  readonly #sent = new Map<number, number>();
+  /** By term, the highest commit index that cannot depend on an unsent change. */
+  readonly #cleared = new Map<number, number>();
+  #largestBatch = 0;
+  #hasConfigurations = false;
+
+  add({ kind, message }: Transfer): void {
+    if (kind !== 'send' || message.type !== 'append') return;
+    const { term, entries, commit = -Infinity } = message;
+    const end = endOf(message)?.index;
+    if (end === undefined) return;
+    this.#largestBatch = Math.max(this.#largestBatch, entries.length);
+
+    const configurationAt = entries.findLastIndex(({ isConfiguration }) => isConfiguration);
+    if (configurationAt >= 0) {
+      this.#hasConfigurations = true;
+      // The next change cannot begin before this one is committed.
+      this.#clear(term, end - entries.length + configurationAt);
+    }
+
+    if (end < (this.#sent.get(term) ?? -Infinity)) return;
+    this.#sent.set(term, end);
+    // While entries are in flight, a heartbeat may be empty despite a backlog.
+    const isDrained = entries.length === 0 ? commit === end : entries.length < this.#largestBatch;
+    if (isDrained) this.#clear(term, commit);
+  }
+
+  #clear(term: number, index: number): void {
+    this.#cleared.set(term, Math.max(index, this.#cleared.get(term) ?? -Infinity));
+  }
+
+  mayHideChange(term: number, commitIndex: number): boolean {
+    return this.#hasConfigurations && commitIndex > (this.#cleared.get(term) ?? -Infinity);
+  }
+}
