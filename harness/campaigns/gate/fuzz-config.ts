@@ -48,9 +48,12 @@ export function fuzzOptionsOf(
     without: test?.without,
     image: test?.image,
   });
+  const own = { ...config.fuzz, ...flags };
+  // The first test says whether the store is replicated. Unlike `sizes`, `nodes` also leaves out the corpus's larger trials.
+  const isAlone = test?.nodes === 1 && own.sizes === undefined;
   return {
     ...inherited,
-    ...nodesOfTests(tests, { ...config.fuzz, ...flags }),
+    ...(isAlone ? { nodes: 1 } : nodesOfTests(tests, own)),
     ...defined({
       ...config.fuzz,
       system: chosen,

@@ -13,13 +13,13 @@ const defaultSizes = [3, largeClusterSize];
 export function nodesOfTests(
   tests: readonly GateTest[],
   own: Pick<FuzzOptions, 'nodes' | 'sizes' | 'nemesis'>,
-): Pick<FuzzOptions, 'nodes' | 'sizes'> {
+): Pick<FuzzOptions, 'sizes'> {
   const started = tests.filter(startsItsNodes);
   if ((own.nodes ?? own.sizes) !== undefined || started.every(({ nodes }) => nodes === undefined)) return {};
   const sizes = [...new Set(started.flatMap(sizesOf))];
   const largest = Math.max(...sizes);
-  // A store that is only tested alone may not replicate, so more nodes would convict it, even in a trial of its corpus.
-  if (largest === 1) return { nodes: 1 };
+  // A store that is only tested alone may not replicate, so more nodes would convict it.
+  if (largest === 1) return { sizes };
   return own.nemesis?.some((entry) => !allowsFault(largest, entry)) ? {} : { sizes };
 }
 

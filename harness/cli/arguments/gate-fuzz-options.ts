@@ -79,8 +79,9 @@ function followedTests(
   const isLimited = workloads.length > 0 && areKnown && options.workload === undefined;
   // The faults of the `fuzz` entry were chosen for all tests, and may need more nodes than these have.
   const keepsNodes = fuzz?.nemesis !== undefined && system === undefined;
+  const staysAlone = options.nodes === 1 && ofSystem[0]?.nodes === 1;
   return {
-    ...(!keepsNodes && nodesOfTests(ofSystem, { ...fuzz, ...optionsOfFlags(args) })),
+    ...(!keepsNodes && !staysAlone && nodesOfTests(ofSystem, { ...fuzz, ...optionsOfFlags(args) })),
     ...(isLimited && { workload: [...new Set([...workloads, ...requiredWorkloads])].join(',') }),
   };
 }
