@@ -106,6 +106,7 @@ it.each<[Partial<FutileTraffic>, number, number]>([
 
 it.each<[string, Partial<Followers>]>([
   ['from a leader with that much data', { dataBytesFor: () => 600e6 }],
+  ['if it is encoded as text and sent twice', { dataBytesFor: () => 110e6 }],
   ['in real time', { hasVirtualTime: false }],
 ])('lets a snapshot of 800 MB finish %s', async (_, more) => {
   const followerAt = (seconds: number) => (seconds < 100 ? frozen(seconds) : 120);

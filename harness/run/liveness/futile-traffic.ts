@@ -21,8 +21,8 @@ const maxFutileBytes = 100e6;
 const minBytesOf = { snapshot: 5e6, refusal: 16e3 };
 /** Bytes use up the final timeout as time does, since a fast loop would take minutes of CPU time to reach its end. */
 const bytesPerMs = 16e3;
-/** Allows for an encoding as text, and for a transfer that starts over. */
-const maxCopies = 3;
+/** Allows for four characters per byte, as in a JSON array, and for a transfer that starts over once. */
+const maxCopies = 8;
 const minHeartbeatMs = 8;
 const maxResentEntries = maxRecordedItems / 4;
 
