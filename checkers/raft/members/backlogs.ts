@@ -7,15 +7,13 @@ export class Backlogs {
   readonly #sent = new Map<number, number>();
   /** By term, the highest commit index that cannot depend on an unsent change. */
   readonly #cleared = new Map<number, number>();
-  #largestBatch = 0;
   #hasConfigurations = false;
 
   add({ kind, message }: Transfer): void {
     if (kind !== 'send' || message.type !== 'append') return;
-    const { term, entries, commit = -Infinity } = message;
+    const { term, entries, commit } = message;
     const end = endOf(message)?.index;
     if (end === undefined) return;
-    this.#largestBatch = Math.max(this.#largestBatch, entries.length);
 
     const configurationAt = entries.findLastIndex(({ isConfiguration }) => isConfiguration);
     if (configurationAt >= 0) {
@@ -26,9 +24,8 @@ export class Backlogs {
 
     if (end < (this.#sent.get(term) ?? -Infinity)) return;
     this.#sent.set(term, end);
-    // While entries are in flight, a heartbeat may be empty despite a backlog.
-    const isDrained = entries.length === 0 ? commit === end : entries.length < this.#largestBatch;
-    if (isDrained) this.#clear(term, commit);
+    // A small batch may have reached a limit in bytes, and a heartbeat may be empty because entries are in flight.
+    if (entries.length === 0 && commit === end) this.#clear(term, end);
   }
 
   #clear(term: number, index: number): void {

@@ -73,8 +73,9 @@ export class ChangeSurvey {
 
   /** In order of term and index. */
   result(voterCount: number): readonly LoggedChange[] {
+    const hasConfigurations = [...this.#terms.values()].some(({ configurations }) => configurations.size > 0);
     // Entries that were never sent hold at most one change, which lowers the majority only of an even number.
-    const doubtsMissingEntries = this.#hasUnreadEntries || voterCount % 2 === 0;
+    const doubtsMissingEntries = this.#hasUnreadEntries || (hasConfigurations && voterCount % 2 === 0);
     const terms = [...this.#terms].filter(([term, entries]) => term > 0 && !this.#areFounding(term, entries));
     const changes: LoggedChange[] = [];
     // A leader may change the members only after it has committed an entry of its own term. Some stores write the members as that

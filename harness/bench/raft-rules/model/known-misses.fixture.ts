@@ -29,6 +29,14 @@ const roundsMayBeHidden =
 
 export const knownMisses: readonly KnownMiss[] = [
   {
+    seed: 2502,
+    property: acceptsChangingMembers,
+    problem: 'false breach',
+    rule: 'commit-without-majority',
+    reason:
+      'The leader of four nodes acts on a removal that it never sends, and the run has no other configuration entry. A store with fixed members and the bug would send the same messages.',
+  },
+  {
     seed: 4812,
     property: acceptsChangingMembers,
     problem: 'false breach',

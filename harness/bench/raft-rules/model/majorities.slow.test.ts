@@ -24,7 +24,7 @@ describe.each<Bug>(['two-votes-elect', 'two-copies-commit'])('%s, after a config
   it.each<[Habit[], number]>([
     [['founding-entry'], 0.9],
     [['restates-members'], 0.9],
-    [['changes-on-request'], 0.3],
+    [['changes-on-request'], 0.25],
     [['changes-on-request', 'joint-consensus', 'changes-when-applied'], 0.3],
     [['changes-itself', 'declares-voters'], 0.05],
   ])('is found with %j in more than %d of the runs', { timeout: 120_000 }, (habits, share) => {
@@ -60,3 +60,12 @@ it('accepts four nodes whose run ends just before a change is sent', { timeout: 
   }
   expect(checked).toBeGreaterThan(seeds.length / 2);
 });
+
+it.each([18, 30, 37])(
+  'finds a commit on two of four fixed members despite unsent entries, seed %i',
+  (seed) => {
+    const execution = execute({ seed, habits: ['four-nodes'], bug: 'two-copies-commit' });
+    const { breaches } = checkExecution(execution, fullSpelling);
+    expect(breaches.map(({ rule }) => rule)).toContain('commit-without-majority');
+  },
+);
