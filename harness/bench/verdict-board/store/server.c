@@ -228,6 +228,16 @@ static bool exceedsRate(void) {
   return false;
 }
 
+/**
+ * Unlike rand(), it has one sequence with every C library. The first draw is a hit, so the store sheds load before it can crash.
+ * Errors that begin only after a restart could not be told from `fails-in-part`.
+ */
+static bool oneIn(unsigned count) {
+  static unsigned long long state;
+  state = state * 6364136223846793005ULL + 1;
+  return (state >> 33) % count == 0;
+}
+
 /** The error with which the store answers a write, or NULL. */
 static const char *refusal(void) {
   const long now = nowMs(CLOCK_MONOTONIC);
@@ -238,8 +248,8 @@ static const char *refusal(void) {
   if (recordCount >= QUOTA && fires("quota")) return "!HTTP 503: the quota is used up\n";
   if (isOnSecondThread() && isRestart && fires("broken-thread")) return "!HTTP 500: the session must be rolled back\n";
   if (exceedsRate() && fires("rate-limit")) return "!HTTP 429: too many requests\n";
-  if (has("sheds-load") && rand() % 10 == 0) return "!HTTP 503: too many requests\n";
-  return isRestart && rand() % 3 == 0 && fires("fails-in-part") ? "!HTTP 500\n" : NULL;
+  if (has("sheds-load") && oneIn(10)) return "!HTTP 503: too many requests\n";
+  return isRestart && oneIn(3) && fires("fails-in-part") ? "!HTTP 500\n" : NULL;
 }
 
 static void apply(const char *request, char *reply) {
