@@ -203,7 +203,9 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
       '--nemesis',
       'none',
     );
-    expect(stderr.split('\n').at(-1)).toMatch(/^faultline: .* but read returns/);
+    // A progress line is due every ten seconds of real time, even while the simulator shuts down.
+    const lastMessage = stderr.split('\n').findLast((line) => !/ … \d\w+$/u.test(line));
+    expect(lastMessage).toMatch(/^faultline: .* but read returns/);
     expect([stdout, exitCode]).toEqual(['', exitCodes.usage]);
   });
 
