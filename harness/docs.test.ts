@@ -39,7 +39,7 @@ it('the index of the manual links to every page', () => {
   const index = pages.find(({ path }) => path === 'docs/README.md');
   const targets = (index === undefined ? [] : linksOf(index)).map((link) => join('docs', link));
   const unlinked = manual.map(({ path }) => path).filter((path) => !targets.includes(path));
-  expect(unlinked).toEqual(['README.md', 'docs/README.md', 'cluster/built-in/server/API.md']);
+  expect(unlinked).toEqual(['README.md', 'docs/README.md']);
 });
 
 it('each file in docs/examples is linked once, so that the tests of its section get it', () => {

@@ -33,9 +33,7 @@ const fence = /^ *```(\w*)\n(.*?)^ *```$/gms;
 
 export function readPages(): readonly Page[] {
   const names = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
-  return ['README.md', ...names.map((name) => `docs/${name}`), 'cluster/built-in/server/API.md'].map(
-    readPage,
-  );
+  return ['README.md', ...names.map((name) => `docs/${name}`)].map(readPage);
 }
 
 /** The READMEs beside the code that the package includes. */

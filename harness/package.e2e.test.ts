@@ -4,11 +4,11 @@ import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systems } from '../cluster/systems/registry.ts';
-import { readDetailPages, root } from './documents.fixture.ts';
+import { linksOf, readDetailPages, readPage, root } from './documents.fixture.ts';
 import { installPackage, installTimeoutMs } from './package.fixture.ts';
 import { courseLabs } from './templates/course-labs.ts';
 import { goExample } from './templates/go-example.ts';
@@ -44,13 +44,21 @@ describe('the packed package', () => {
     expect(files).toEqual(expect.arrayContaining(binaries.filter((path) => existsSync(join(root, path)))));
     expect(files).toContain('README.md');
     expect(files).toContain('LICENSE');
-    const readme = await readFile(join(root, 'README.md'), 'utf8');
-    const links = [...readme.matchAll(/\]\(([\w./-]+)\)/g)].map(([, link]) => link);
-    expect(files).toEqual(expect.arrayContaining(links));
     const notForUsers = /\.(?:test|fixture)\.|testdata|\/bench\/|^harness\/(?!templates\/)|^\.ci/;
     const details = readDetailPages().map(({ path }) => path);
     expect(files).toEqual(expect.arrayContaining(details));
     expect(files.filter((file) => notForUsers.test(file) && !details.includes(file))).toEqual([]);
+  });
+
+  it('has every file that its documents link to', () => {
+    const documents = paths.filter((path) => path.endsWith('.md') && !path.startsWith('dist/'));
+    const targets = documents.flatMap((path) =>
+      linksOf(readPage(path))
+        .filter((link) => !link.startsWith('#'))
+        .map((link) => join(dirname(path), link.replace(/#.*/, ''))),
+    );
+    expect(targets).toContain('checkers/raft/README.md');
+    expect(targets.filter((target) => !paths.includes(target))).toEqual([]);
   });
 
   it('has a command that runs', async () => {
