@@ -98,6 +98,18 @@ describe('the documents', () => {
     expect([...unknown, ...flags]).toEqual([]);
   });
 
+  it('name every command and every flag in the manual', async () => {
+    const text = manual.map((page) => page.text).join('\n');
+    const named = new Set(text.match(/--[a-z][a-z-]*/g));
+    const missing = [];
+    for (const command of commandNames) {
+      if (!new RegExp(`(?:faultline |\`)${command}\\b`).test(text)) missing.push(command);
+      const flags = (await printed([command, '--help-all'])).match(/(?<=^ {2})--[a-z][a-z-]*/gm) ?? [];
+      missing.push(...flags.filter((flag) => !named.has(flag)).map((flag) => `${command} ${flag}`));
+    }
+    expect(missing).toEqual([]);
+  });
+
   it('name everything that there is to choose from', async () => {
     const prose = manual.map((page) => page.prose).join('\n');
     const names = namesByFlag(await printed(['list']));
