@@ -101,13 +101,14 @@ describe('the documents', () => {
   it('name every command and every flag in the manual', async () => {
     const text = manual.map((page) => page.text).join('\n');
     const named = new Set(text.match(/--[a-z][a-z-]*/g));
-    const missing = [];
+    const flags = [];
     for (const command of commandNames) {
-      if (!new RegExp(`(?:faultline |\`)${command}\\b`).test(text)) missing.push(command);
-      const flags = (await printed([command, '--help-all'])).match(/(?<=^ {2})--[a-z][a-z-]*/gm) ?? [];
-      missing.push(...flags.filter((flag) => !named.has(flag)).map((flag) => `${command} ${flag}`));
+      const help = await printed([command, '--help-all']);
+      flags.push(...(help.match(/(?<=^ {2})--[a-z][a-z-]*/gm) ?? []));
     }
-    expect(missing).toEqual([]);
+    expect(flags).toEqual(expect.arrayContaining(['--nemesis', '--port']));
+    expect(flags.filter((flag) => !named.has(flag))).toEqual([]);
+    expect(commandNames.filter((name) => !new RegExp(`(?:faultline |\`)${name}\\b`).test(text))).toEqual([]);
   });
 
   it('name everything that there is to choose from', async () => {
