@@ -73,6 +73,20 @@ it.each([3, 5])(
   },
 );
 
+it('compares the members after most cut-offs, and leaves the others to the faults that are due', async () => {
+  let compared = 0;
+  for (let seed = 1; seed <= 40; seed++) {
+    const { log, context, nemesis } = raftCluster(3, seed);
+    // Nobody answers the comparison before the cut-off.
+    context.system.administration.membersSeenBy = async () =>
+      log.asked.length > 0 ? log.voters : Promise.reject(new Error('not yet'));
+    const { evidence } = await nemesis.invoke({ f: 'shrink-cut-off', value: 'all' }, never);
+    if (evidence['membersAgree'] === true) compared++;
+  }
+  expect(compared).toBeGreaterThan(20);
+  expect(compared).toBeLessThan(40);
+});
+
 it('waits for a calm cluster', async () => {
   const { log, context, nemesis } = raftCluster(3, 1);
   await makeFault('kill', context).nemesis.invoke({ f: 'kill', value: ['n3'] }, never);
