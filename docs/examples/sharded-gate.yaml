@@ -1,6 +1,6 @@
 jobs:
   gate:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     strategy:
       fail-fast: false
       matrix: { shard: [1, 2, 3, 4] }
@@ -21,7 +21,7 @@ jobs:
   verdict:
     needs: gate
     if: always()
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

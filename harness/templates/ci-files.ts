@@ -153,7 +153,7 @@ on:
     - cron: '17 3 * * *'
 jobs:
   gate:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
 ${defaults}    steps:
       - uses: actions/checkout@v7
