@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { needsLinux } from '../../harness/core/needs-linux.fixture.ts';
 import { ContainerProcesses, clockDirectory } from './container-processes.ts';
 
 const id = 'b'.repeat(64);
@@ -40,7 +41,8 @@ test("finds the container's live processes by cgroup, excluding the fake clock's
   expect(of(10).states()).toBe('ST');
 });
 
-test('a terminating signal reaches only the first process, and signaling a dead process is an error', async () => {
+test('a terminating signal reaches only the first process, and signaling a dead process is an error', async (context) => {
+  needsLinux(context, 'real-time signals');
   const [first, other] = [spawn('sleep', ['60']), spawn('sleep', ['60'])];
   const ended = once(first, 'exit');
   for (const { pid = 0 } of [first, other]) processWith(pid, 'S', `4:cpu:/docker/${id}\n`);

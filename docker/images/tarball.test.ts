@@ -1,5 +1,6 @@
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
+import { needsLinux } from '../../harness/core/needs-linux.fixture.ts';
 import { tarball } from './tarball.ts';
 
 const files = [
@@ -9,7 +10,8 @@ const files = [
   { path: `program/${'deep/'.repeat(25)}é.js`, content: Buffer.from([0, 255, 10]) },
 ];
 
-it('can be unpacked by tar', async () => {
+it('can be unpacked by tar', async (context) => {
+  needsLinux(context, 'the listing of GNU tar');
   const input = tarball(files);
   const { stdout } = await execa('tar', ['-tvf', '-'], { input });
   const lines = stdout.split('\n');

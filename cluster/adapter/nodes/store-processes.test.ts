@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Node } from '../../../harness/core/environment.ts';
+import { needsLinux } from '../../../harness/core/needs-linux.fixture.ts';
 import {
   eventually,
   killWithVariable,
@@ -16,7 +17,8 @@ const timeoutMs = 60_000;
 
 let directory = '';
 let node: Node;
-beforeEach(async () => {
+beforeEach(async (context) => {
+  needsLinux(context, '/proc and setsid');
   directory = await mkdtemp(join(tmpdir(), 'faultline-programs-'));
   const run = async ({ argv: [file = '', ...args] }: { readonly argv: readonly string[] }) =>
     (await execa(file, args, { cwd: directory })).stdout;
@@ -37,10 +39,9 @@ function start(
 
 const log = (name: string) => readFile(join(directory, `${name}.log`), 'utf8').catch(() => '');
 const lines = async (name: string) => (await log(name)).split('\n').length - 1;
-const onLinux = it.skipIf(process.platform !== 'linux');
 const ticking = ['sh', '-c', 'echo "it\'s $1"; while :; do sleep 0.05; echo tick; done', 'sh', 'a b'];
 
-onLinux('one of several programs is killed, started, paused and resumed, and the others go on', async () => {
+it('one of several programs is killed, started, paused and resumed, and the others go on', async () => {
   void start({ db: ticking, agent: ticking });
   const grows = async (name: string) => {
     const before = await lines(name);
@@ -63,7 +64,7 @@ onLinux('one of several programs is killed, started, paused and resumed, and the
   }
 });
 
-onLinux('a process that crashes takes down the node, with the end of its log', async () => {
+it('a process that crashes takes down the node, with the end of its log', async () => {
   const { exitCode, stdout } = await start({ db: ticking, agent: ['sh', '-c', 'echo no disk; exit 3'] });
   expect(stdout).toBe('agent exited with code 3:\nno disk');
   expect(exitCode).toBe(3);
@@ -71,7 +72,7 @@ onLinux('a process that crashes takes down the node, with the end of its log', a
   expect(await eventually(hasEnded, timeoutMs)).toBe(true);
 });
 
-onLinux('a process that is slow to start stays down after a crash of another', async () => {
+it('a process that is slow to start stays down after a crash of another', async () => {
   const lateSetsid = `#!/bin/sh
 [ "$4" != db ] || until [ -s first-end ]; do sleep 0.02; done
 PATH=\${PATH#*:} exec setsid "$@"`;

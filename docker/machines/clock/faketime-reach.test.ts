@@ -1,12 +1,14 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, beforeEach, expect, it } from 'vitest';
+import { needsLinux } from '../../../harness/core/needs-linux.fixture.ts';
 import { localShell } from '../local-shell.fixture.ts';
 import { commandsIn, reasonOutOfReach } from './faketime-reach.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'clock-reach-'));
 afterAll(() => rmSync(directory, { recursive: true }));
+beforeEach((context) => needsLinux(context, 'ELF binaries'));
 
 function program(name: string, content: string): string {
   const file = join(directory, name);

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { EnvironmentError } from '../errors.ts';
+import { needsLinux } from '../needs-linux.fixture.ts';
 import {
   identityOf,
   liveProcessesWithVariable,
@@ -91,7 +92,8 @@ test('a process that reuses a recorded PID is not killed', async () => {
   expect(stateOf(stranger)).toBe('running');
 });
 
-test('processes without an entry are found by their mark', async () => {
+test('processes without an entry are found by their mark', async (context) => {
+  needsLinux(context, '/proc');
   const mark = runMark();
   const left = sleeper({ [markVariable]: mark });
   // `spawn` can return before `exec` has set up the environment.

@@ -3,9 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
+import { needsLinux } from '../needs-linux.fixture.ts';
 import { parseRecentFiles, recentFilesScript } from './recent-files.ts';
 
-it.runIf(process.platform === 'linux')('finds the non-empty files that were changed recently', async () => {
+it('finds the non-empty files that were changed recently', async (context) => {
+  needsLinux(context, '/dev/shm');
   const root = await mkdtemp(join(tmpdir(), "faultline it's-"));
   try {
     await mkdir(join(root, 'data'));

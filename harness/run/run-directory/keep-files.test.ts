@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Command, Node } from '../../core/environment.ts';
+import { needsLinux } from '../../core/needs-linux.fixture.ts';
 import { keepCrashedData, keepLogs } from './keep-files.ts';
 
 const execute = promisify(execFile);
@@ -36,7 +37,8 @@ it('log files of the same name are all kept', async () => {
   expect(await readFile(join(kept, 'b-LOG.log'), 'utf8')).toMatch(/b\/LOG$/);
 });
 
-it('the data directory of a crashed node is kept, unless the run directory has it', async () => {
+it('the data directory of a crashed node is kept, unless the run directory has it', async (context) => {
+  needsLinux(context, 'a script that runs only in containers');
   await writeFile(join(place, 'machine/core.7'), 'dump');
   const run = join(place, 'run');
   const notes: string[] = [];

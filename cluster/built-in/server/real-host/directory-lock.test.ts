@@ -32,7 +32,7 @@ test('a data directory has one user, until that ends in any way', async () => {
   lockDirectory(directory).release();
   for (const former of [
     '',
-    JSON.stringify({ ...holder, pid: process.ppid }),
+    JSON.stringify({ ...holder, pid: process.ppid, startedAt: 'long ago' }),
     JSON.stringify({ ...holder, boot: 'x' }),
   ]) {
     await writeFile(file, former);

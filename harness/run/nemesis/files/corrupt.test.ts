@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { needsLinux } from '../../../core/needs-linux.fixture.ts';
 import { Stream } from '../../../core/random.ts';
 import { wholeFiles } from '../../../core/whole-files.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
@@ -42,10 +43,11 @@ async function inMemory() {
   return { files, read: async () => bytes };
 }
 
-it.each([
+it.for([
   ['with the tools of a shell', onDisk],
   ['in memory', inMemory],
-])('data files are read and changed %s', async (_, open) => {
+] as const)('data files are read and changed %s', async ([, open], context) => {
+  if (open === onDisk) needsLinux(context, 'the messages of GNU cmp');
   const { files, read } = await open();
   const [file, ...others] = await files.list();
   expect([file?.path, file?.bytes, others]).toEqual([path, 65_000, []]);
