@@ -3,15 +3,13 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
-import { checkRunDirectory } from '../../check/check-run-directory.ts';
+import { checkStoredRun, unpackRun } from './stored-run.fixture.ts';
 
 const stored = join(import.meta.dirname, 'testdata/excused-run');
 
 async function verdictOf(directory: string) {
-  const options = { read: {}, timeMs: 60_000, memoryBytes: 2 ** 30 };
-  return (await checkRunDirectory(directory, options, { note: () => {} })).verdict;
+  return (await checkStoredRun(directory)).verdict;
 }
 
 it('excuses the exits of a supervised node whose database was killed, and lists them', async () => {
@@ -116,12 +114,8 @@ it.each([
 });
 
 it('weighs a rise in errors against the calls that the control run has counted', async () => {
-  const copy = await mkdtemp(join(tmpdir(), 'faultline-facts-'));
-  onTestFinished(() => rm(copy, { recursive: true }));
-  const stored = (file: string) => readFile(join(import.meta.dirname, 'testdata/counted-control-run', file));
-  await writeFile(join(copy, 'history.jsonl'), gunzipSync(await stored('history.jsonl.gz')));
-  const run = JSON.parse(String(await stored('run.json')));
-  await writeFile(join(copy, 'run.json'), JSON.stringify(run));
+  const copy = await unpackRun('counted-control-run');
+  const run = JSON.parse(await readFile(join(copy, 'run.json'), 'utf8'));
   expect((await verdictOf(copy)).conclusion).toBe('violation');
   await writeFile(join(copy, 'run.json'), JSON.stringify({ ...run, control: undefined }));
   expect((await verdictOf(copy)).conclusion).toBe('unknown');
