@@ -1,6 +1,6 @@
 // The manual's commands as examples that stand alone, and what runs them in an installed package.
 
-import { mkdir, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { isInstalled } from './cli/end-to-end/compiled-tool.fixture.ts';
@@ -124,6 +124,23 @@ export async function writeFiles(directory: string, files: Files): Promise<void>
     await mkdir(dirname(join(directory, name)), { recursive: true });
     await writeFile(join(directory, name), text);
   }
+}
+
+/** Writes the example's files into a new directory in the project, and returns it. */
+export async function writeExample(project: string, { files }: Example): Promise<string> {
+  const directory = await mkdtemp(join(project, 'example-'));
+  await writeFiles(directory, files);
+  return directory;
+}
+
+export function startsNodes({ command }: Example): boolean {
+  return !/^faultline check | --dry-run/.test(command);
+}
+
+/** The example's command, without the second run of a simulated violation unless its output shows that. */
+export function withoutRerun({ command, exitCode, output }: Example): string {
+  const reruns = exitCode === exitCodes.violation && /^faultline test .*--env sim/.test(command);
+  return reruns && !output.includes('Reproducible') ? `${command} --without rerun` : command;
 }
 
 export function runCommand(command: string, cwd: string, bin: string) {

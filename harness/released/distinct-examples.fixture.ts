@@ -3,8 +3,8 @@
 import type { Example } from '../examples.fixture.ts';
 
 /**
- * Takes examples, oldest first. Keeps each that is the first to expect its result from its command line, or the first to give one of
- * its files to its command, such as `faultline gate`. Files that differ only in comments count as one.
+ * Takes examples, oldest first. Keeps each that is the first to expect its result from its command line, or the first to have one of
+ * its files. Files that differ only in comments count as one.
  */
 export function distinctExamples<Kind extends Example>(examples: readonly Kind[]): readonly Kind[] {
   const tested = new Set<string>();
@@ -16,10 +16,9 @@ export function distinctExamples<Kind extends Example>(examples: readonly Kind[]
 }
 
 function subjectsOf({ files, setup, command, exitCode, output }: Example): readonly unknown[] {
-  const commandName = command.split(' ', 2);
   return [
     [setup, command, exitCode, output],
-    ...Object.entries(files).map(([name, text]) => [commandName, name, withoutComments(name, text)]),
+    ...Object.entries(files).map(([name, text]) => [name, withoutComments(name, text)]),
   ];
 }
 

@@ -24,8 +24,8 @@ it.each([
   expect(distinctExamples([first, { ...first, ...change }])).toHaveLength(count);
 });
 
-it('gives a revision of a shared file to each command once', () => {
+it('runs a revision of a shared file once', () => {
   const older = [first, { ...first, command: 'faultline test set' }, { ...first, command: 'faultline gate' }];
   const newer = older.map((example) => ({ ...example, ...revised }));
-  expect(distinctExamples([...older, ...newer])).toEqual([...older, newer[0], newer[2]]);
+  expect(distinctExamples([...older, ...newer])).toEqual([...older, newer[0]]);
 });

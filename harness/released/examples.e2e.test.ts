@@ -1,33 +1,26 @@
-// The examples of released versions give their documented results with today's package.
+// Today's code accepts every example of a released version. No node starts here: examples.release.test.ts runs them in full.
 
-import { randomUUID } from 'node:crypto';
-import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { execa } from 'execa';
-import { beforeAll, describe, expect, it, type TestContext } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { lacksCompose } from '../../docker/compose/compose.fixture.ts';
-import { dockerOrSkip } from '../../docker/engine.fixture.ts';
-import { ensureToolbox } from '../../docker/images/image.ts';
 import { workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
-import { beginsAs } from '../documents.fixture.ts';
+import { runIn } from '../cli/end-to-end/tool-in-process.fixture.ts';
 import {
   type Example,
   installForExamples,
-  missingToolOf,
   runCommand,
+  startsNodes,
   typeErrorsOf,
-  writeFiles,
+  wordsOf,
+  writeExample,
 } from '../examples.fixture.ts';
 import { installTimeoutMs } from '../package.fixture.ts';
-import { distinctExamples } from './distinct-examples.fixture.ts';
-import { readKeptExamples, without } from './kept-examples.fixture.ts';
-import { manualExamples } from './offered-examples.fixture.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { readKeptExamples, titled } from './kept-examples.fixture.ts';
 
 const released = readKeptExamples();
-// The manual's own tests run those that it still has, and expect the same results.
-const examples = process.env['FAULTLINE_LONG']
-  ? released
-  : without(distinctExamples(released), manualExamples());
+// A program that uses the library has no dry run, so only its types are checked.
+const commands = released.filter(({ command }) => command.startsWith('faultline '));
 
 let project = '';
 let bin = '';
@@ -39,62 +32,33 @@ beforeAll(async () => {
   return () => place[Symbol.asyncDispose]();
 }, installTimeoutMs);
 
-describe('a released example', { timeout: 600_000 }, () => {
-  it.for(examples.map((each) => [`${each.version}, ${each.source}: ${each.command}`, each] as const))(
-    '%s',
-    async ([, kept], context) => {
-      const tool = missingToolOf(kept);
-      if (tool !== undefined) context.skip(`${tool} is not installed`);
-      const example =
-        'Dockerfile' in kept.files || 'compose.yaml' in kept.files
-          ? await withTestImages(kept, context)
-          : kept;
-      const cwd = await directoryOf(example);
-      for (const command of example.setup) {
-        const { exitCode, stderr } = await runCommand(command, cwd, bin);
-        expect(exitCode, stderr).toBe(0);
-      }
-      const { exitCode, stdout, stderr } = await runCommand(example.command, cwd, bin);
-      expect(exitCode, `${stdout}\n${stderr}`).toBe(example.exitCode);
-      expect(beginsAs(stdout, example.output), `expected ${example.output}, but got ${stdout}`).toBe(true);
-    },
-  );
-
-  it('has the types of the package', async () => {
-    const paths: string[] = [];
-    for (const example of released) {
-      const directory = await directoryOf(example);
-      // The JavaScript that `init` writes, such as the example node, is not meant to compile.
-      const names = Object.keys(example.files).filter((name) =>
-        example.source.endsWith('.md') ? name !== 'example-node.mjs' : name.endsWith('.mts'),
-      );
-      paths.push(...names.map((name) => join(directory, name)));
-    }
-    expect(await typeErrorsOf(project, paths)).toBe('');
-  });
-});
-
-async function directoryOf({ files }: Example): Promise<string> {
-  const directory = await mkdtemp(join(project, 'example-'));
-  await writeFiles(directory, files);
-  return directory;
-}
-
-/** Replaces the example's images with ones that need no registry, and that no user of this machine has. */
-async function withTestImages(
-  example: Example,
-  { skip, signal, onTestFinished }: TestContext,
-): Promise<Example> {
-  const engine = await dockerOrSkip();
-  if ('reason' in engine) return skip(engine.reason);
+it.for(titled(commands))('%s', async ([, example], { skip }) => {
   if ('compose.yaml' in example.files && (await lacksCompose(example.source)))
     skip('Docker Compose 2 is not installed');
-  const { name } = await ensureToolbox(engine, { note: () => {}, signal });
-  const tag = `faultline-example-${randomUUID()}:1.4`;
-  onTestFinished(async () => {
-    await execa('docker', ['image', 'rm', tag], { reject: false });
-  });
-  return JSON.parse(
-    JSON.stringify(example).replaceAll('node:22', name).replaceAll('my-store:1.4', tag),
-  ) as Example;
+  const isDry = startsNodes(example);
+  const { exitCode, stdout, stderr } = await run(
+    isDry ? { ...example, command: `${example.command} --dry-run` } : example,
+  );
+  expect(exitCode, `${stdout}\n${stderr}`).toBe(isDry ? exitCodes.valid : example.exitCode);
+});
+
+it('the released examples have the types of the package', async () => {
+  const paths: string[] = [];
+  for (const example of released) {
+    const directory = await writeExample(project, example);
+    // The JavaScript that `init` writes, such as the example node, is not meant to compile.
+    const names = Object.keys(example.files).filter((name) =>
+      example.source.endsWith('.md') ? name !== 'example-node.mjs' : name.endsWith('.mts'),
+    );
+    paths.push(...names.map((name) => join(directory, name)));
+  }
+  expect(await typeErrorsOf(project, paths)).toBe('');
+});
+
+/** In this process where possible. A TypeScript file installs loader hooks, which would outlast the test. */
+async function run(example: Example) {
+  const directory = await writeExample(project, example);
+  return Object.keys(example.files).some((name) => name.endsWith('.mts'))
+    ? runCommand(example.command, directory, bin)
+    : runIn(directory, wordsOf(example.command).slice(1));
 }

@@ -29,6 +29,11 @@ export function readKeptExamples(): readonly KeptExample[] {
   );
 }
 
+/** The rows of a table of tests. */
+export function titled(examples: readonly KeptExample[]): (readonly [title: string, KeptExample])[] {
+  return examples.map((each) => [`${each.version}, ${each.source}: ${each.command}`, each]);
+}
+
 /** Keeps the examples that no other version has. Returns how many those are. */
 export async function keepExamples(version: string, examples: readonly Example[]): Promise<number> {
   const added = without(
