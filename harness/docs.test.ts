@@ -1,4 +1,4 @@
-// The documents for users name what there is: commands, flags, faults. Their links: docs-links.test.ts. Their examples: docs-examples.e2e.test.ts.
+// The documents for users name what there is: commands, flags, faults. Their links: docs-links.test.ts. Their examples: docs-examples.release.test.ts.
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -33,7 +33,7 @@ const maxCallsOfValidTrace = 2_000_000;
 export async function simulatedTest(
   args: TestArguments,
   { plan }: PlannedTest,
-  { repeats }: { readonly repeats: boolean },
+  { repeats, isWarm = false }: { readonly repeats: boolean } & Pick<StoreSimulation, 'isWarm'>,
 ): Promise<number> {
   const status = new StatusLine();
   const interruption = onInterrupt(
@@ -49,6 +49,7 @@ export async function simulatedTest(
     const recorded = await simulateTraced(scratch, {
       ...common,
       out: plan.directory,
+      isWarm,
       onLine: (text) => (text.startsWith('faultline: ') ? status.print(text) : status.show(text)),
       onActivity(next) {
         activity = next;

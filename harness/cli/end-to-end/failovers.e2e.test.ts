@@ -1,16 +1,14 @@
 // What a run says about failovers, healthy majorities and lost writes, with a small store that has a fixed leader.
 
-import { cp, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
+import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 
-let place: Workplace;
+let place: WarmWorkplace;
 beforeAll(async () => {
-  place = await workplace();
-  await cp(join(import.meta.dirname, 'testdata/first-day'), place.path, { recursive: true });
+  place = await warmWorkplace('first-day');
 });
 afterAll(() => place[Symbol.asyncDispose]());
 
@@ -18,10 +16,10 @@ afterAll(() => place[Symbol.asyncDispose]());
 async function run(others: string, fields: string, flags: string, nodes = 3) {
   const adapter = `import { post, storeWith } from './store.mjs';
 export default { faultline: '0.8', ...storeWith(({ number }) => (number === 1 ? 'leader' : '${others}')), ${fields} };`;
-  await writeFile(join(place.path, 'adapter.mjs'), adapter);
-  const words = `test register --system ./adapter.mjs --nodes ${nodes} --env sim --without rerun --seed 1 --rate 20 ${flags}`;
-  const { exitCode, stdout } = await place.start(...words.split(' '));
-  return { exitCode, stdout };
+  await place.writeAdapter(adapter);
+  return place.simulate(
+    `register --system ./adapter.mjs --nodes ${nodes} --without rerun --seed 1 --rate 20 ${flags}`,
+  );
 }
 
 describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_000 }, () => {
@@ -48,7 +46,7 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
     expect(claiming.stdout).toMatch(
       /INVALID: a healthy majority served nothing .* n2 and n3 were up and connected, n1 was down/,
     );
-    expect((await place.start('check', 'faultline-runs/latest')).exitCode).toBe(exitCodes.violation);
+    expect((await runIn(place.path, ['check', 'faultline-runs/latest'])).exitCode).toBe(exitCodes.violation);
   });
 
   it('has lost a write after a kill, and is told first that it keeps no files', async () => {

@@ -1,33 +1,40 @@
 // The ways in which an ordinary Raft store differs from ours, each with a small store.
 
 import { existsSync } from 'node:fs';
-import { chmod, cp, readFile, writeFile } from 'node:fs/promises';
+import { chmod, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { patient } from './real-time.fixture.ts';
+import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 
-let place: Workplace;
+let place: WarmWorkplace;
 beforeAll(async () => {
-  place = await workplace();
-  await cp(join(import.meta.dirname, 'testdata/first-day'), place.path, { recursive: true });
+  place = await warmWorkplace('first-day');
   // The user in a container must be able to read the server.
   await chmod(place.path, 0o755);
 });
 afterAll(() => place[Symbol.asyncDispose]());
 
+const writeAdapter = (adapter: string) =>
+  place.writeAdapter(`import { post, server, storeWith } from './store.mjs';\nexport default ${adapter};`);
+const store = '--system ./adapter.mjs --nodes 3';
+
 async function run(command: string, adapter: string, flags = '') {
-  const text = `import { post, server, storeWith } from './store.mjs';\nexport default ${adapter};`;
-  await writeFile(join(place.path, 'adapter.mjs'), text);
-  const words = `${command} --system ./adapter.mjs --nodes 3 ${flags}`.trim().split(' ');
-  const { exitCode, stdout, stderr } = await place.start(...words);
+  await writeAdapter(adapter);
+  const { exitCode, stdout, stderr } = await place.start(...`${command} ${store} ${flags}`.trim().split(' '));
   return { exitCode, output: `${stderr}\n${stdout}` };
 }
 
-const short = '--env sim --seed 1 --time-limit 3s --rate 10';
+async function simulate(adapter: string, flags: string) {
+  await writeAdapter(adapter);
+  const { exitCode, stdout, stderr } = await place.simulate(`register ${store} --without rerun ${flags}`);
+  return { exitCode, output: `${stderr}\n${stdout}` };
+}
+
+const short = '--seed 1 --time-limit 3s --rate 10';
 const lastLeads = "storeWith(({ number }) => (number === 3 ? 'leader' : 'follower'))";
 const onLocalhost = `{
   ...storeWith(),
@@ -38,7 +45,7 @@ const onLocalhost = `{
 
 describe.skipIf(!canSimulate())('a store in which only the leader serves', { timeout: 400_000 }, () => {
   it('gets the faults for the leader on the node that acknowledges writes', async () => {
-    const { exitCode, output } = await run('test register', lastLeads, `${short} --nemesis partition:leader`);
+    const { exitCode, output } = await simulate(lastLeads, `${short} --nemesis partition:leader`);
     expect(output).toContain('the leader n3 is isolated, going by its writes');
     expect(output).not.toContain('on the leader was not checked');
     expect(exitCode).toBe(exitCodes.valid);
@@ -46,26 +53,20 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
 
   it('gets a partition that outlasts its slow election', async () => {
     const adapter = "storeWith(({ number }) => ['leader', 'standby', 'follower'][number - 1])";
-    const flags = '--env sim --seed 2 --time-limit 15s --rate 8 --nemesis partition:leader';
-    const { output } = await run('test register', adapter, flags);
+    const flags = '--seed 2 --time-limit 15s --rate 8 --nemesis partition:leader';
+    const { output } = await simulate(adapter, flags);
     expect(output).toContain('INVALID: ');
-    expect(output).toContain('Reproducible: the same seed');
-    const replay = await run(
-      'test register',
-      adapter,
-      '--env sim --without rerun --rate 8 --faults faultline-runs/latest',
-    );
+    const replay = await simulate(adapter, '--rate 8 --faults faultline-runs/latest');
     const verdictOf = (text: string) => /INVALID: .*/.exec(text)?.[0];
     expect(verdictOf(replay.output)).toBe(verdictOf(output));
-    const without = await run('test register', adapter, `${flags} --failover-timeout 0`);
+    const without = await simulate(adapter, `${flags} --failover-timeout 0`);
     expect(without.exitCode, without.output).toBe(exitCodes.valid);
   });
 
   it.skipIf(!existsSync('/usr/sbin/tc'))('starts although its entry point calls tc', async () => {
     const script = '/usr/sbin/tc qdisc add dev eth0 root netem delay 100ms || exec "$@"';
     const start = `(node) => ['sh', '-c', '${script}', 'sh', ...${lastLeads}.start(node)]`;
-    const { exitCode, output } = await run(
-      'test register',
+    const { exitCode, output } = await simulate(
       `{ ...${lastLeads}, start: ${start} }`,
       `${short} --nemesis none`,
     );
@@ -74,8 +75,7 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
 
   it('is invalid if no node ever leads again, although one node only reads', async () => {
     const adapter = "storeWith(({ number, isNew }) => (number === 1 && isNew ? 'leader' : 'follower'))";
-    const { output } = await run(
-      'test register',
+    const { output } = await simulate(
       adapter,
       `${short} --nemesis kill:all --recovery-timeout 5s --final-timeout 1s`,
     );
@@ -84,10 +84,9 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
 
   it('is told of two leaders, and that no fault found one', async () => {
     const adapter = "storeWith(({ number }) => (number === 2 ? 'follower' : 'leader'))";
-    const { output } = await run(
-      'test register',
+    const { output } = await simulate(
       adapter,
-      `${short} --verbose --rate 30 --nemesis partition:leader`.replace(' --rate 10', ''),
+      '--seed 1 --time-limit 3s --rate 30 --verbose --nemesis partition:leader',
     );
     expect(output).toMatch(
       /INVALID: .*\nn1 and n3 both acknowledged writes before any fault, while n2 refused them/,
@@ -98,8 +97,7 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
   it("shows the leader's error first if it does not start, and what the adapter printed", async () => {
     const write =
       "({ url }, key, value, signal) => (console.log('writing', key), post(url, { key, value: `${value}` }, signal))";
-    const { exitCode, output } = await run(
-      'test register',
+    const { exitCode, output } = await simulate(
       `{ ...${lastLeads}, write: ${write} }`,
       `${short} --start-timeout 3s`,
     );
@@ -111,11 +109,7 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
   });
 
   it('has crashed if it dies during its first calls, and `why` takes that run', async () => {
-    const { exitCode, output } = await run(
-      'test register',
-      lastLeads.replace("'leader'", "'fragile'"),
-      short,
-    );
+    const { exitCode, output } = await simulate(lastLeads.replace("'leader'", "'fragile'"), short);
     expect(output).toMatch(/INVALID: n3 crashed with exit code 1: TypeError/);
     expect(exitCode).toBe(exitCodes.violation);
     const results = await readFile(join(place.path, 'faultline-runs/latest/results.json'), 'utf8');
@@ -136,14 +130,14 @@ describe('a store that knows only localhost', { timeout: 400_000 }, () => {
     const { output } = await run(
       'test register',
       onLocalhost,
-      '--seed 1 --time-limit 6s --rate 40 --nemesis partition:n3',
+      '--seed 1 --time-limit 6s --rate 40 --nemesis partition:n3 --without rerun',
     );
     expect(output).toMatch(/\(sim\)[^]*INVALID: (?:stale read|reads)/);
   });
 
   it.skipIf(!canSimulate())('is offered the field if it does not start without it', async () => {
     const adapter = `{ ...${onLocalhost}, localhostPorts: undefined }`;
-    expect((await run('test register', adapter, `${short} --start-timeout 2s`)).output).toContain(
+    expect((await simulate(adapter, `${short} --start-timeout 2s`)).output).toContain(
       'localhostPorts: (number)',
     );
   });

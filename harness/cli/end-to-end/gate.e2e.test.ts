@@ -81,7 +81,7 @@ describe('a gate', { timeout: 300_000 }, () => {
         },
       }),
     );
-    const flags = ['--config', 'shards.json', '--time-limit', '4s', '--rate', '100'];
+    const flags = ['--config', 'shards.json', '--time-limit', '4s', '--rate', '40'];
     const running = place.start('gate', ...flags, '--shard', '1/2', '--jobs', '1', '--out', 'one');
     await eventually(120_000, async () => {
       const gate = JSON.parse(await latest('one', 'gate.json').catch(() => '{"results":{}}')) as Gate;
@@ -120,12 +120,12 @@ describe('a gate', { timeout: 300_000 }, () => {
           rate: 30,
         },
       },
-      fuzz: { seeds: '1..2', minTrials: 30, nemesis: ['kill'] },
+      fuzz: { seeds: '1', minTrials: 30, nemesis: ['kill'] },
     };
     await writeFile(join(place.path, 'short.json'), JSON.stringify(config));
     const gate = (...flags: string[]) => place.start('gate', '--out', 'short', ...flags);
     expect((await gate('--config', 'short.json')).stdout).toMatch(/--resume\s+--fuzz\s+DURATION/);
-    const resumed = await gate('--resume', '--fuzz', '10m', '--min-trials', '2');
+    const resumed = await gate('--resume', '--fuzz', '10m', '--min-trials', '1');
     expect(resumed.stderr).not.toMatch(/^1\/1/m);
     expect(resumed.exitCode).toBe(exitCodes.valid);
     expect((await gate('--resume', '--fuzz', '1m')).stderr).toContain('remove --fuzz');

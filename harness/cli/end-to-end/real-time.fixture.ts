@@ -11,6 +11,9 @@ import type { Json } from '../../../checkers/json.ts';
  */
 export const patient = ['--overtime', '30s', '--start-timeout', '3m', '--recovery-timeout', '3m'];
 
+/** For a bug that needs no fault. The run ends at its first violation, so the long limit costs nothing. */
+export const untilViolation = ['--nemesis', 'none', '--time-limit', '5m', '--fail-fast', ...patient];
+
 export const threeNodes = ['n1', 'n2', 'n3'];
 
 /** The calls that inject and heal each fault. */

@@ -1,10 +1,9 @@
 // A `cas` that returns `false` is an answer, and is checked.
 
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
+import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 
 /** The values are in the adapter, so the server only has to listen. */
 const adapter = (strictCas: boolean, refusesEvery: number) => `
@@ -24,22 +23,24 @@ const adapter = (strictCas: boolean, refusesEvery: number) => `
     },
   };`;
 
-const flags =
-  '--verbose --env sim --without rerun --nodes 1 --nemesis none --time-limit 3s --rate 80 --seed 1'.split(
-    ' ',
-  );
+const flags = '--verbose --without rerun --nodes 1 --nemesis none --time-limit 3s --rate 80 --seed 1';
 
 describe.skipIf(process.platform !== 'linux')('a refused cas', { timeout: 400_000 }, () => {
+  let place: WarmWorkplace;
+  beforeAll(async () => {
+    place = await warmWorkplace();
+    return () => place[Symbol.asyncDispose]();
+  });
+
   it.each([
     ['is valid if the value differed', true, Infinity, /^VALID(?!.*spurious)/s, exitCodes.valid],
     ['is listed if the value matched', false, 5, /^VALID.*spurious cas failure/s, exitCodes.valid],
     ['is then a violation with strictCas', true, 5, /^INVALID: spurious cas failure/, exitCodes.violation],
   ])('%s', async (_, strictCas, refusesEvery, verdict, code) => {
-    await using place = await workplace();
-    await writeFile(join(place.path, 'store.mjs'), adapter(strictCas, refusesEvery));
-    const { stdout, exitCode } = await place.start('test', 'register', '--system', './store.mjs', ...flags);
+    await place.writeAdapter(adapter(strictCas, refusesEvery));
+    const { stdout, exitCode } = await place.simulate(`register --system ./adapter.mjs ${flags}`);
     expect(stdout).toMatch(verdict);
     expect(exitCode).toBe(code);
-    expect((await place.start('check', 'faultline-runs/latest')).exitCode).toBe(code);
+    expect((await runIn(place.path, ['check', 'faultline-runs/latest'])).exitCode).toBe(code);
   });
 });

@@ -96,7 +96,7 @@ await describeDocker('a Compose project', (engine) => {
       await using place = await project();
       const found = await place.test(
         { BASE: variables.BASE, RETRY: '1' },
-        '--env sim --system ./store.mjs --nemesis pause:db',
+        '--env sim --system ./store.mjs --nemesis pause:db --without rerun',
       );
       expect(found.stdout).toContain('INVALID: duplicated element');
       const replayed = await place.start('replay', 'faultline-runs/latest');

@@ -13,7 +13,7 @@ import { whyNoClockBinary } from '../../../docker/machines/clock/clock-in-contai
 import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { eventually, processesIn, workplace } from './compiled-tool.fixture.ts';
-import { eachFaultOnce } from './real-time.fixture.ts';
+import { eachFaultOnce, untilViolation } from './real-time.fixture.ts';
 
 const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
 const program = readFileSync(testdata('one-writer.mjs'), 'utf8');
@@ -81,6 +81,28 @@ await describeDocker('containers that run already', (engine) => {
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .* partitions?, \d+ pauses? and \d+ kills?/);
     expect(await state()).toEqual(before);
+  });
+
+  it('is invalid if it serves stale reads', { timeout: 600_000 }, async () => {
+    await using directory = await workplace();
+    const staleReads = [
+      '--system',
+      testdata('one-writer-cached.mjs'),
+      '--client-port',
+      '7000',
+      '--rate',
+      '40',
+    ];
+    const { stdout, stderr, exitCode } = await directory.start(
+      'test',
+      'register',
+      ...place,
+      ...staleReads,
+      ...untilViolation,
+      '--yes',
+    );
+    expect(stdout, stderr).toMatch(/^INVALID: /);
+    expect(exitCode).toBe(exitCodes.violation);
   });
 
   describe.runIf(whyNoClockBinary(engine) === undefined)('clock skew', { timeout: 600_000 }, () => {

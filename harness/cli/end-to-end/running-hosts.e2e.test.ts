@@ -8,12 +8,13 @@ import { describe, expect, it } from 'vitest';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { workplace } from './compiled-tool.fixture.ts';
-import { eachFaultOnce } from './real-time.fixture.ts';
+import { eachFaultOnce, untilViolation } from './real-time.fixture.ts';
 
 const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
 const namespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
 const tool = [process.execPath, scriptPath('harness/cli/main.ts')];
 const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000', '--yes'];
+const staleReads = ['--system', testdata('one-writer-cached.mjs'), '--client-port', '7000', '--yes'];
 const run = ['--rate', '40'];
 const nodes = ['db1', 'db2', 'db3'];
 
@@ -85,5 +86,16 @@ describe.skipIf(!isPossible)('existing machines', () => {
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .* partitions? and \d+ power loss/);
     expect(stderr).toMatch(/db\d is now the pod db\d-1/);
+  });
+
+  it.each([
+    ['hosts', '--env ssh --nodes db1,db2,db3 --ssh-config /run/lab/ssh_config'],
+    ['pods', '--env kubernetes --selector app=db'],
+  ])('%s with stale reads are invalid', { timeout: 600_000 }, async (machines, environment) => {
+    await using directory = await workplace();
+    const test = ['test', 'register', ...environment.split(' '), ...staleReads, ...run, ...untilViolation];
+    const { stdout, stderr, exitCode } = await beside(`on-${machines}.sh`, directory.path, ...tool, ...test);
+    expect(stdout, stderr).toMatch(/^INVALID: /);
+    expect(exitCode).toBe(exitCodes.violation);
   });
 });

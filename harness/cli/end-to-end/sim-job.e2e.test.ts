@@ -78,12 +78,12 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
     const history = await readFile(join(places[0].path, smallest, 'history.jsonl'), 'utf8');
     expect(history).toContain('"f":"start-partition"');
     expect(history).not.toContain('"f":"kill"');
-    expect((await places[0].start('replay', smallest)).stdout).toContain('The replay is identical');
+    expect((await runIn(places[0].path, ['replay', smallest])).stdout).toContain('The replay is identical');
   });
 
   it('makes a node install a snapshot', async () => {
     const argv = [...simulated, '--nemesis', 'snapshot', '--time-limit', '6s', '--seed', '1'];
-    const { stdout, exitCode } = await places[0].start(...argv);
+    const { stdout, exitCode } = await runIn(places[0].path, argv);
     expect(stdout).toMatch(/VALID: .* is linearizable/);
     expect(exitCode).toBe(exitCodes.valid);
     expect(await latest(places[0], 'history.jsonl')).toMatch(

@@ -10,7 +10,8 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { invokedFaultCalls, withFaultCalls } from '../../plan/faults/variations.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
-import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { workplace } from './compiled-tool.fixture.ts';
+import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 
 const canSimulate = process.platform === 'linux';
 if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux only\n');
@@ -37,9 +38,9 @@ const store = (staleness: string) => `
   };`;
 
 describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400_000 }, () => {
-  let place: Workplace;
+  let place: WarmWorkplace;
   beforeAll(async () => {
-    place = await workplace();
+    place = await warmWorkplace();
     const program = new URL('../../../cluster/adapter/testdata/my-store.cjs', import.meta.url);
     await copyFile(fileURLToPath(program), join(place.path, 'program.cjs'));
     await writeFile(join(place.path, 'sound.mjs'), store(''));
@@ -61,11 +62,12 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
   });
   afterAll(() => place[Symbol.asyncDispose]());
 
-  const flags = ['--env', 'sim', '--nodes', '1', '--time-limit', '3s', '--warm-up', '500ms', '--rate', '25'];
+  const load = '--warm-up 500ms --rate 25';
+  const flags = `--env sim --nodes 1 --time-limit 3s ${load}`.split(' ');
   const withFollower = [...flags, '--nodes', '2'];
 
   const path = `${dirname(process.execPath)}:/usr/bin:/bin`;
-  let first: Awaited<ReturnType<Workplace['start']>>;
+  let first: Awaited<ReturnType<WarmWorkplace['start']>>;
   /** The directory of that run, which the tests only read. */
   let sound = '';
   beforeAll(async () => {
@@ -139,22 +141,15 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
   });
 
   it("loses writes after a downgrade to a version that ignores the newer one's log", async () => {
-    const words = [...withFollower, '--time-limit', '4s', '--nemesis', 'upgrade', '--seed', '3'];
-    const { stdout, exitCode } = await place.start('test', 'register', '--system', 'upgraded.mjs', ...words);
+    const faults = '--nodes 2 --time-limit 4s --nemesis upgrade --seed 3 --without rerun';
+    const { stdout, exitCode } = await place.simulate(`register --system upgraded.mjs ${load} ${faults}`);
     expect(stdout).toMatch(/^INVALID: [^\n]* faults: upgrade from 1\.4 to 2\.0, /);
     expect(exitCode).toBe(exitCodes.violation);
   });
 
   it('keeps the files that Faultline wrote for it across a power loss', async () => {
-    const faults = ['--nemesis', 'power:all', '--nemesis-interval', '500ms', '--seed', '1'];
-    const { stdout } = await place.start(
-      'test',
-      'register',
-      '--system',
-      'configured.mjs',
-      ...flags,
-      ...faults,
-    );
+    const faults = '--nodes 1 --time-limit 3s --nemesis power:all --nemesis-interval 500ms --seed 1';
+    const { stdout } = await place.simulate(`register --system configured.mjs ${load} ${faults}`);
     expect(stdout).toMatch(/power applied [1-9]/);
     expect(stdout).not.toContain('no settings');
   });

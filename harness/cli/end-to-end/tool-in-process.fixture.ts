@@ -1,5 +1,5 @@
 // Runs commands in the process of the test, in a temporary directory: they take milliseconds, a process of their own half a second.
-// For commands that start no nodes and receive no signals.
+// For commands that start no real nodes and receive no signals. After `gate --json` or `why --json`, the process prints text on stderr for good.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -36,7 +36,12 @@ export async function commandDirectory(): Promise<CommandDirectory> {
 }
 
 /** Calls must not overlap. */
-export async function runIn(directory: string, argv: readonly string[]): Promise<Printed> {
+export function runIn(directory: string, argv: readonly string[]): Promise<Printed> {
+  return printedBy(directory, () => parse(argv));
+}
+
+/** Calls must not overlap. `command` resolves to its exit code. */
+export async function printedBy(directory: string, command: () => Promise<number>): Promise<Printed> {
   const printed = { stdout: '', stderr: '' };
   const into =
     (stream: keyof typeof printed): typeof process.stdout.write =>
@@ -55,7 +60,7 @@ export async function runIn(directory: string, argv: readonly string[]): Promise
   const [before, exitCodeBefore] = [process.cwd(), process.exitCode];
   process.chdir(directory);
   try {
-    const exitCode = await parse(argv).catch(reportError);
+    const exitCode = await command().catch(reportError);
     return {
       exitCode,
       stdout: printed.stdout.replace(/\n$/, ''),

@@ -6,8 +6,6 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectConformance } from './conformance.fixture.ts';
 import {
-  builds,
-  buildTimeoutMs,
   canSimulate,
   compileTestBinary,
   type Simulated,
@@ -15,13 +13,13 @@ import {
   type TestBinary,
 } from './simulator.fixture.ts';
 
-describe.skipIf(!canSimulate()).each(builds)('system calls in the simulator%s', (build) => {
+describe.skipIf(!canSimulate())('system calls in the simulator', () => {
   let program: TestBinary;
   let simulated: Simulated;
   beforeAll(async () => {
-    program = await compileTestBinary('conformance', build);
+    program = await compileTestBinary('conformance');
     simulated = await program.simulate(['simulated']);
-  }, buildTimeoutMs);
+  });
   afterAll(() => program[Symbol.asyncDispose]());
 
   it('do what the real kernel does, apart from the documented differences', async () => {
@@ -40,7 +38,7 @@ describe.skipIf(!canSimulate()).each(builds)('system calls in the simulator%s', 
     await writeFile(join(second, 'file'), '');
     const lastEntry = async () => {
       const flags = ['--seed', '1', '--out', await mkdtemp(join(directory, 'run-')), '--keep', directory];
-      const { stdout } = await execa(simulator + build, [...flags, '--', '/bin/ls', '-i', first, second]);
+      const { stdout } = await execa(simulator, [...flags, '--', '/bin/ls', '-i', first, second]);
       return stdout.split('\n').at(-1);
     };
     const before = await lastEntry();

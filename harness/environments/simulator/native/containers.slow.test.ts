@@ -1,17 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  builds,
-  buildTimeoutMs,
-  canSimulate,
-  compileTestBinary,
-  type TestBinary,
-} from './simulator.fixture.ts';
+import { canSimulate, compileTestBinary, type TestBinary } from './simulator.fixture.ts';
 
-describe.skipIf(!canSimulate()).each(builds)('processes of container images%s', (build) => {
+describe.skipIf(!canSimulate())('processes of container images', () => {
   let program: TestBinary;
   beforeAll(async () => {
-    program = await compileTestBinary('containers', build);
-  }, buildTimeoutMs);
+    program = await compileTestBinary('containers');
+  });
   afterAll(() => program[Symbol.asyncDispose]());
 
   it('call exec while a signal is pending, and keep their signal mask', async () => {

@@ -1,19 +1,13 @@
 // The moments for which a fault can wait: a reply that is on its way, and the end of a node's timeout.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  builds,
-  buildTimeoutMs,
-  canSimulate,
-  compileTestBinary,
-  type TestBinary,
-} from './simulator.fixture.ts';
+import { canSimulate, compileTestBinary, type TestBinary } from './simulator.fixture.ts';
 
-describe.skipIf(!canSimulate()).each(builds)('the simulator%s', (build) => {
+describe.skipIf(!canSimulate())('the simulator', () => {
   let program: TestBinary;
   beforeAll(async () => {
-    program = await compileTestBinary('fault-moments', build);
-  }, buildTimeoutMs);
+    program = await compileTestBinary('fault-moments');
+  });
   afterAll(() => program[Symbol.asyncDispose]());
 
   it.each([1, 2, 3])('catches a reply, but not a greeting, in time for a reset (seed %i)', async (seed) => {

@@ -1,19 +1,13 @@
 // What processes see of reboots, clock jumps, cut links and power losses. The expected times follow from tcp(7) and Linux's defaults.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  builds,
-  buildTimeoutMs,
-  canSimulate,
-  compileTestBinary,
-  type TestBinary,
-} from './simulator.fixture.ts';
+import { canSimulate, compileTestBinary, type TestBinary } from './simulator.fixture.ts';
 
-describe.skipIf(!canSimulate()).each(builds)('faults in the simulator%s', (build) => {
+describe.skipIf(!canSimulate())('faults in the simulator', () => {
   let program: TestBinary;
   beforeAll(async () => {
-    program = await compileTestBinary('faults', build);
-  }, buildTimeoutMs);
+    program = await compileTestBinary('faults');
+  });
   afterAll(() => program[Symbol.asyncDispose]());
 
   const linesOf = async (...args: readonly string[]) => (await program.simulate(args)).lines;

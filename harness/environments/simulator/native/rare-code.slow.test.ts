@@ -2,19 +2,13 @@
 
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  builds,
-  buildTimeoutMs,
-  canSimulate,
-  compileTestBinary,
-  type TestBinary,
-} from './simulator.fixture.ts';
+import { canSimulate, compileTestBinary, type TestBinary } from './simulator.fixture.ts';
 
-describe.runIf(canSimulate()).each(builds)('rare code%s', { timeout: buildTimeoutMs }, (build) => {
+describe.runIf(canSimulate())('rare code', { timeout: 600_000 }, () => {
   let binary: TestBinary;
   beforeAll(async () => {
-    binary = await compileTestBinary('rare-code', build);
-  }, buildTimeoutMs);
+    binary = await compileTestBinary('rare-code');
+  });
   afterAll(() => binary[Symbol.asyncDispose]());
 
   const inFunction = { node: 'n1', kind: 'symbols', name: 'takeSnapshot' };

@@ -3,19 +3,13 @@
 import { mkdir, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  builds,
-  buildTimeoutMs,
-  canSimulate,
-  compileTestBinary,
-  type TestBinary,
-} from './simulator.fixture.ts';
+import { canSimulate, compileTestBinary, type TestBinary } from './simulator.fixture.ts';
 
-describe.skipIf(!canSimulate()).each(builds)('a run of a node%s', (build) => {
+describe.skipIf(!canSimulate())('a run of a node', () => {
   let binary: TestBinary;
   beforeAll(async () => {
-    binary = await compileTestBinary('repeating', build);
-  }, buildTimeoutMs);
+    binary = await compileTestBinary('repeating');
+  });
   afterAll(() => binary[Symbol.asyncDispose]());
 
   it.each([

@@ -13,7 +13,9 @@ import { isSupported, simulatorFor } from '../simulator-binary.ts';
 export const built = fileURLToPath(
   new URL('../../../../dist/harness/environments/simulator', import.meta.url),
 );
-export const simulator = simulatorFor(architectureOf(process) ?? 'x64', built);
+/** `.ci/run sanitizers` selects the build that reports invalid memory accesses. */
+const suffix = process.env['FAULTLINE_SANITIZED'] === undefined ? '' : '-sanitized';
+export const simulator = simulatorFor(architectureOf(process) ?? 'x64', built) + suffix;
 
 /** Says why not, and throws in CI. */
 export function canSimulate(): boolean {
@@ -31,18 +33,6 @@ function findProblem(): string {
   return execaSync(simulator, ['--check'], { reject: false }).stderr;
 }
 
-/** CI also runs tests with the build that reports invalid memory accesses. */
-export const builds = process.env['CI'] === 'true' ? ['', '-sanitized'] : [''];
-
-/** Compiling with sanitizers is slow on a busy machine. */
-export const buildTimeoutMs = 600_000;
-
-/** Test files that run at the same time compile it only once. */
-export async function ensureBuild(build: string): Promise<void> {
-  if (build !== '')
-    await execa('flock', [built, process.execPath, `${built}/native/build-binary.js`, '--sanitize']);
-}
-
 /** A C program of `testdata/`, compiled into a temporary directory. */
 export interface TestBinary extends AsyncDisposable {
   readonly directory: string;
@@ -56,8 +46,7 @@ export interface Simulated {
   readonly facts: SimulationFacts;
 }
 
-export async function compileTestBinary(name: string, build = ''): Promise<TestBinary> {
-  await ensureBuild(build);
+export async function compileTestBinary(name: string): Promise<TestBinary> {
   const directory = await mkdtemp(join(tmpdir(), `faultline-${name}-`));
   const path = join(directory, name);
   const source = fileURLToPath(new URL(`testdata/${name}.c`, import.meta.url));
@@ -68,7 +57,7 @@ export async function compileTestBinary(name: string, build = ''): Promise<TestB
     async simulate(args, seed = 1, moreFlags = []) {
       const out = await mkdtemp(join(directory, 'run-'));
       const flags = ['--seed', String(seed), '--out', out, '--summary', `${out}.json`, '--keep', directory];
-      const { stdout } = await execa(simulator + build, [...flags, ...moreFlags, '--', path, ...args], {
+      const { stdout } = await execa(simulator, [...flags, ...moreFlags, '--', path, ...args], {
         extendEnv: false,
         env: { PATH: '/usr/bin:/bin' },
       });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { builds, buildTimeoutMs, canSimulate, ensureBuild, simulator } from './simulator.fixture.ts';
+import { canSimulate, simulator } from './simulator.fixture.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -18,10 +18,9 @@ interface Run {
   readonly summary: { readonly hash: string; readonly repeatable: boolean; readonly simulatedMs: number };
 }
 
-describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (build) => {
+describe.skipIf(!canSimulate())('processes on simulated nodes', () => {
   let directory: string;
   beforeAll(async () => {
-    await ensureBuild(build);
     directory = await mkdtemp(join(tmpdir(), 'faultline-simulator-'));
     await execa('cc', [
       '-O1',
@@ -31,14 +30,14 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
       join(directory, 'calls'),
       at('testdata/calls.c'),
     ]);
-  }, buildTimeoutMs);
+  });
   afterAll(() => rm(directory, { recursive: true, force: true }));
 
   async function run(program: string, seed = 1, more: readonly string[] = []): Promise<Run> {
     const name = join(directory, `${program}-${seed}`);
     const values = { seed, out: name, summary: `${name}.json`, keep: directory, 'longest-loop': 1 };
     const flags = Object.entries(values).flatMap(([flag, value]) => [`--${flag}`, String(value)]);
-    const end = await execa(simulator + build, [...flags, ...more, '--', join(directory, 'calls'), program], {
+    const end = await execa(simulator, [...flags, ...more, '--', join(directory, 'calls'), program], {
       reject: false,
       extendEnv: false,
       env: { PATH: '/usr/bin:/bin' },

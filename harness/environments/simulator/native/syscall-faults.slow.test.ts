@@ -4,22 +4,16 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  builds,
-  buildTimeoutMs,
-  canSimulate,
-  compileTestBinary,
-  type TestBinary,
-} from './simulator.fixture.ts';
+import { canSimulate, compileTestBinary, type TestBinary } from './simulator.fixture.ts';
 
 const ioError = 'Input/output error';
 const noSpace = 'No space left on device';
 
-describe.skipIf(!canSimulate()).each(builds)('system call faults in the simulator%s', (build) => {
+describe.skipIf(!canSimulate())('system call faults in the simulator', () => {
   let binary: TestBinary;
   beforeAll(async () => {
-    binary = await compileTestBinary('syscall-faults', build);
-  }, buildTimeoutMs);
+    binary = await compileTestBinary('syscall-faults');
+  });
   afterAll(() => binary[Symbol.asyncDispose]());
 
   const linesOf = async (...args: readonly string[]) => (await binary.simulate(args)).lines;

@@ -6,9 +6,9 @@ async function call(url, method, signal) {
   return reply.json();
 }
 
-export default {
+export const mailer = (habits) => ({
   name: 'mailer',
-  start: ({ listen, data }) => [process.execPath, `${import.meta.dirname}/server.mjs`, listen.client, data, process.env.HABITS],
+  start: ({ listen, data }) => [process.execPath, `${import.meta.dirname}/server.mjs`, listen.client, data, habits],
   state: () => ({ accepted: [] }),
   actions: {
     async mail({ url }, { id, state }, signal) {
@@ -23,4 +23,6 @@ export default {
       assert.ok(state.accepted.every((id) => sent.includes(id)), 'a mail is missing');
     },
   },
-};
+});
+
+export default mailer(process.env.HABITS);

@@ -1,9 +1,8 @@
-// SHOWS=reads: the replica serves reads from its own copy. SHOWS=status: it forwards them, and only its status shows that copy.
+// With `showsReads`, the replica serves reads from its own copy. Otherwise it forwards them, and only its status shows that copy.
 
 const ask = async ({ url }, path, signal) => (await fetch(`${url}/${path}`, { signal })).json();
-const showsReads = process.env.SHOWS === 'reads';
 
-export default {
+export const replica = (showsReads) => ({
   name: 'replica',
   start: ({ listen, data, number, nodes }) => [
     process.execPath,
@@ -25,4 +24,4 @@ export default {
   ...(!showsReads && {
     status: async (node, signal) => ({ commitIndex: (await ask(node, 'local', signal)).length }),
   }),
-};
+});

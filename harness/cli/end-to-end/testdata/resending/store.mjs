@@ -5,12 +5,12 @@ async function post({ url }, body, signal) {
   return reply.json();
 }
 
-export default {
+export const storeThat = (habit) => ({
   faultline: '0.8',
   name: 'resending',
   raft: true,
   clientsFollowLeader: true,
-  start: ({ name, data, listen, peers }) => [process.execPath, `${import.meta.dirname}/server.mjs`, process.env.HABIT, name, data, listen.client, ...peers.map(({ client }) => client)],
+  start: ({ name, data, listen, peers }) => [process.execPath, `${import.meta.dirname}/server.mjs`, habit, name, data, listen.client, ...peers.map(({ client }) => client)],
   read: (node, key, signal) => post(node, { key }, signal),
   write: (node, key, value, signal) => post(node, { key, value }, signal),
-};
+});

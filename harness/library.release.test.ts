@@ -38,7 +38,10 @@ it("simulates a store with the command line's verdict, and shows the counterexam
     assertLinearizable(result);`;
   const red = await runProgram(place, code);
   const { sentence, folder } = JSON.parse(red.stdout) as { sentence: string; folder: string };
-  const flags = '--env sim --nodes 1 --rate 50 --time-limit 4s --seed 1 --nemesis power --json'.split(' ');
+  const flags =
+    '--env sim --nodes 1 --rate 50 --time-limit 4s --seed 1 --nemesis power --without rerun --json'.split(
+      ' ',
+    );
   const command = JSON.parse(
     (await place.start('test', 'register', '--system', './store.mjs', ...flags)).stdout,
   );

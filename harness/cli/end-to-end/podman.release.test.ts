@@ -25,7 +25,10 @@ it.skipIf(podman === undefined)(
       });
       const archive = join(directory, 'base.tar');
       await execa('docker', ['save', '--output', archive, base.name]);
-      const tests = ['docker/docker.contract.e2e.test.ts', 'harness/cli/end-to-end/store-images.e2e.test.ts'];
+      const tests = [
+        'docker/docker.contract.e2e.test.ts',
+        'harness/cli/end-to-end/store-images.release.test.ts',
+      ];
       const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', ...tests];
       const { exitCode, all } = await execa(
         engineScript('isolate.sh'),

@@ -12,6 +12,7 @@ import { canSimulate } from '../../environments/simulator/native/simulator.fixtu
 import { takeControl } from '../../run/control-run.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 async function project(habits: Readonly<Record<number, string>>): Promise<Workplace> {
   const place = await workplace();
@@ -55,8 +56,8 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
     expect(exitCode).toBe(exitCodes.violation);
     const [trial, ...others] = await trialsIn(place);
     expect([trial.repeats, others]).toEqual([false, []]);
-    expect((await place.start('check', trial.run)).exitCode).toBe(exitCodes.violation);
-    expect((await place.start('check', join(trial.run, 'rerun'))).exitCode).toBe(exitCodes.valid);
+    expect((await runIn(place.path, ['check', trial.run])).exitCode).toBe(exitCodes.violation);
+    expect((await runIn(place.path, ['check', join(trial.run, 'rerun')])).exitCode).toBe(exitCodes.valid);
     expect(await readFile(join(trial.run, 'run.json'), 'utf8')).toContain('First difference: at 0.');
   });
 
@@ -134,19 +135,20 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
 
   it('counts a wrong result of its control run, under the same signature', async () => {
     await using place = await project({ 1: 'forgets' });
-    const directoryOfRun = async () => JSON.parse((await place.start(...test, '--json')).stdout).directory;
+    const directoryOfRun = async () =>
+      JSON.parse((await place.start(...test, '--json', '--without', 'rerun')).stdout).directory;
     const [invalid, valid] = [await directoryOfRun(), await directoryOfRun()];
     const { result } = await readCheckedRun(invalid);
     const control = await takeControl(invalid, result, valid);
     changeRun(valid, () => ({ control }));
-    const { exitCode, stdout } = await place.start('report', valid);
+    const { exitCode, stdout } = await runIn(place.path, ['report', valid]);
     expect(exitCode).toBe(exitCodes.violation);
     expect(oneLine(stdout)).toContain('in the control run without faults (see control/report.html');
     const [own, taken] = [result, (await readCheckedRun(valid)).result].map(
       (each) => new Set(violationsOf(each).map(signatureOf)),
     );
     expect(taken).toEqual(own);
-    expect((await place.start('check', join(valid, 'control'))).exitCode).toBe(exitCodes.violation);
+    expect((await runIn(place.path, ['check', join(valid, 'control')])).exitCode).toBe(exitCodes.violation);
   });
 
   it('does not say that an interrupted rerun differed', async () => {

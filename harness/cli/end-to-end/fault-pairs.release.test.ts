@@ -6,6 +6,7 @@ import { testsNeed } from '../../../cluster/built-in/scenarios/process-node.fixt
 import { simEnvironment } from '../../../cluster/built-in/simulator/simulated-environment.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import { linuxSimulator } from '../../environments/simulator/provider.ts';
+import { stopWarmSimulators } from '../../environments/simulator/warm-simulators.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
@@ -13,6 +14,7 @@ import { faultNames, faultNeeds, minNodesOf } from '../../run/nemesis/registry.t
 import { runTest } from '../../run/run-test.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { leaseStore } from './lease-store.fixture.ts';
+import { simulateIn } from './warm-simulator.fixture.ts';
 
 const isLong = process.env['FAULTLINE_LONG'] !== undefined;
 const timeout = 400_000;
@@ -87,23 +89,21 @@ describe.runIf(canSimulate && testsNeed(['go'], 'golang-go'))(
     beforeAll(async () => {
       place = await leaseStore();
     }, timeout);
-    afterAll(() => place[Symbol.asyncDispose]());
+    afterAll(async () => {
+      await stopWarmSimulators();
+      await place[Symbol.asyncDispose]();
+    });
 
     // With a single node, both faults always want the same one.
     const cases = (isLong ? pairsOf(faults) : some).map((pair) => {
       const nodes = Math.max(...pair.split(',').map(minNodesOf));
       return [pair, nodes] as const;
     });
-    it.concurrent.each(cases)('%s with --nodes %i', async (pair, nodes) => {
-      const store = ['--env', 'sim', '--system', './no-leases.mjs', '--nodes', String(nodes)];
-      const schedule = ['--rate', '20', '--time-limit', '10s', '--nemesis-interval', '1s', '--seed', '1'];
-      const { exitCode, stdout, stderr } = await place.start(
-        'test',
-        'register',
-        ...store,
-        ...schedule,
-        '--nemesis',
-        pair,
+    it.each(cases)('%s with --nodes %i', async (pair, nodes) => {
+      const schedule = `--rate 20 --time-limit 10s --nemesis-interval 1s --seed 1 --nemesis ${pair}`;
+      const { exitCode, stdout, stderr } = await simulateIn(
+        place.path,
+        `register --system ./no-leases.mjs --nodes ${nodes} ${schedule}`,
       );
       expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     });

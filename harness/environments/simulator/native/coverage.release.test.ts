@@ -7,13 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { testsNeed } from '../../../../cluster/built-in/scenarios/process-node.fixture.ts';
 import { goCompilers } from '../go-versions.fixture.ts';
 import type { SimulationFacts } from '../simulation-facts.ts';
-import {
-  buildTimeoutMs,
-  canSimulate,
-  compileTestBinary,
-  simulator,
-  type TestBinary,
-} from './simulator.fixture.ts';
+import { canSimulate, compileTestBinary, simulator, type TestBinary } from './simulator.fixture.ts';
 
 const cSource = `#include <pthread.h>
 #include <sys/wait.h>
@@ -53,7 +47,7 @@ func main() {
 
 describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
   'function coverage',
-  { timeout: buildTimeoutMs },
+  { timeout: 600_000 },
   () => {
     let scratch: TestBinary;
     beforeAll(async () => {
@@ -61,7 +55,7 @@ describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
       await writeFile(join(scratch.directory, 'store.c'), cSource);
       await writeFile(join(scratch.directory, 'store.go'), goSource);
       await writeFile(join(scratch.directory, 'cgo.go'), 'package main\nimport "C"');
-    }, buildTimeoutMs);
+    });
     afterAll(() => scratch[Symbol.asyncDispose]());
 
     let runs = 0;

@@ -1,44 +1,53 @@
 // Stores with large values and large snapshots, in simulated time.
 
-import { cp, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { overflow } from '../../core/traffic-tap.ts';
 import type { Verdict } from '../../run/finished-run.ts';
-import { workplace } from './compiled-tool.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
+import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 
 const canSimulate = process.platform === 'linux';
 if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux only\n');
 
+let place: WarmWorkplace;
+
+function useStore(store: string): void {
+  beforeAll(async () => {
+    place = await warmWorkplace(store);
+    return () => place[Symbol.asyncDispose]();
+  });
+}
+
 /** Returns the verdict of the stored run, which must be that of the test. */
-async function test(store: string, habit: string, more: string) {
-  await using place = await workplace();
-  await cp(join(import.meta.dirname, 'testdata', store), place.path, { recursive: true });
-  const flags = `--system ./store.mjs --env sim --without rerun,laps --rate 20 --seed 1 --warm-up 1s --time-limit 3s --nemesis kill ${more}`;
-  const { exitCode } = await place.startWith({ HABIT: habit }, 'test', 'register', ...flags.split(' '));
+async function test(habit: string, more: string) {
+  await place.writeAdapter(`import { storeThat } from './store.mjs';\nexport default storeThat('${habit}');`);
+  const flags = '--without rerun,laps --rate 20 --seed 1 --warm-up 1s --time-limit 3s --nemesis kill';
+  const { exitCode } = await place.simulate(`register --system ./adapter.mjs ${flags} ${more}`);
   expect((await runIn(place.path, ['check', 'faultline-runs/latest'])).exitCode).toBe(exitCode);
   const saved = await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8');
   return (JSON.parse(saved) as { verdict: Verdict }).verdict;
 }
 
 describe.skipIf(!canSimulate)('large values', { timeout: 300_000 }, () => {
+  useStore('large-values');
   const flags = '--nodes 1 --large-value-bytes 409600 --fault-calls [[2200,"kill",["n1"]],[2600,"start"]]';
   const itemOf = ({ checklist }: Verdict) => checklist?.find(({ name }) => name === 'large values');
 
   it('count as checked once they are read back', async () => {
-    const verdict = await test('large-values', 'stores', flags);
+    const verdict = await test('stores', flags);
     expect(verdict.sentence).toMatch(/^VALID/);
     expect(itemOf(verdict)).toMatchObject({ status: 'met', evidence: { count: 12 } });
   });
 
   it('are a violation if they come back damaged', async () => {
-    const { sentence } = await test('large-values', 'truncates', flags);
+    const { sentence } = await test('truncates', flags);
     expect(sentence).toMatch(/^INVALID.*damaged: 65,536 bytes long.*12 values of 400 KiB \(4.9 MB in all\)/);
   });
 
   it('are not checked if the store refuses them', async () => {
-    const verdict = await test('large-values', 'refuses', flags);
+    const verdict = await test('refuses', flags);
     expect(verdict.sentence).toMatch(/^VALID/);
     expect(itemOf(verdict)).toBeUndefined();
     const event = verdict.excused?.find(({ signature }) => signature === 'large values');
@@ -46,35 +55,36 @@ describe.skipIf(!canSimulate)('large values', { timeout: 300_000 }, () => {
   });
 
   it('are not checked if their reads fail, whose error is given', async () => {
-    const { excused } = await test('large-values', 'hides', flags);
+    const { excused } = await test('hides', flags);
     const event = excused?.find(({ signature }) => signature === 'large values');
     expect(event?.reason).toMatch(/^none was read back intact.*unreadable/);
   });
 });
 
 describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {
+  useStore('resending');
   const flags = '--nodes 3 --final-timeout 3s --fault-calls [[1500,"kill",["n2"]],[2600,"start"]]';
 
   it('is a violation if it is resent for ever', async () => {
-    const { sentence } = await test('resending', 'drops', flags);
+    const { sentence } = await test('drops', flags);
     expect(sentence).toMatch(/^INVALID: n2 did not catch up.* MB were sent to it in vain/);
   });
 
   it('may be as large as the data of its leader', async () => {
-    const { sentence, excused = [] } = await test('resending', 'huge', flags);
+    const { sentence, excused = [] } = await test('huge', flags);
     expect(sentence).toMatch(/^VALID/);
     expect(excused.map(({ excuse }) => excuse)).not.toContain('unchecked-follower');
   });
 
   it('leaves its follower unchecked if it is unreadable, and no append follows', async () => {
-    const { sentence, excused } = await test('resending', 'opaque', flags);
+    const { sentence, excused } = await test('opaque', flags);
     expect(sentence).toMatch(/^VALID/);
     const event = excused?.find(({ excuse }) => excuse === 'unchecked-follower');
     expect(event?.signature).toBe('whether n2 caught up after the last heal');
   });
 
   it('is recorded although more is sent at once than the tap holds', async () => {
-    const verdict = await test('resending', 'burst', flags);
+    const verdict = await test('burst', flags);
     expect(verdict.sentence).toMatch(/^VALID/);
     expect(JSON.stringify(verdict)).not.toContain(overflow.reason);
   });

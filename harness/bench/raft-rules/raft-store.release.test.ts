@@ -1,28 +1,33 @@
 // A Raft store with injected bugs, which was written without knowledge of the checker. RAFT_BUG names an entry of its bugs.json.
 
-import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Workplace, workplace } from '../../cli/end-to-end/compiled-tool.fixture.ts';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { runIn } from '../../cli/end-to-end/tool-in-process.fixture.ts';
+import { type WarmWorkplace, warmWorkplace } from '../../cli/end-to-end/warm-simulator.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 
-let place: Workplace;
-beforeEach(async () => {
-  place = await workplace();
-  await cp(join(import.meta.dirname, 'testdata'), place.path, { recursive: true });
+let place: WarmWorkplace;
+beforeAll(async () => {
+  place = await warmWorkplace(join(import.meta.dirname, 'testdata'));
+  return () => place[Symbol.asyncDispose]();
 });
-afterEach(() => place[Symbol.asyncDispose]());
+afterEach(() => vi.unstubAllEnvs());
 
-const flags = '--nodes 3 --rate 20 --seed 3 --time-limit 6s --nemesis-interval 1s'.split(' ');
-const run = (bug: string, adapter: string, ...more: readonly string[]) =>
-  place.startWith({ RAFT_BUG: bug }, 'test', 'register', '--system', adapter, ...flags, ...more);
-const crashingVoters = ['--env', 'sim', '--without', 'rerun', '--nemesis', 'crash-voter'];
+function simulate(bug: string, flags: string) {
+  vi.stubEnv('RAFT_BUG', bug);
+  return place.simulate(`register --nodes 3 ${flags}`);
+}
+
+const inProcess = (line: string) => runIn(place.path, line.split(' '));
+const short = '--rate 20 --seed 3 --time-limit 6s --nemesis-interval 1s';
+const crashingVoters = `${short} --without rerun --nemesis crash-voter`;
 // With pre-votes, this run does not expose a forgotten vote.
-const rivalCandidates = [...crashingVoters, '--settings', 'preVote=false'];
+const rivalCandidates = `${crashingVoters} --settings preVote=false`;
 
 describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000 }, () => {
   it('is valid without a bug, after a voter has restarted within its term', async () => {
-    const { exitCode } = await run('', './store.mjs', ...crashingVoters);
+    const { exitCode } = await simulate('', `--system ./store.mjs ${crashingVoters}`);
     expect(exitCode).toBe(exitCodes.valid);
     const results = await readFile(join(place.path, 'faultline-runs/latest/results.json'), 'utf8');
     expect(results).toContain('voter-restarted');
@@ -33,12 +38,12 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     const original = await overview();
     expect(original).toMatch(/<strong>won<.*The logs of n1/s);
     await rm(page);
-    await place.start('report', 'faultline-runs/latest');
+    await inProcess('report faultline-runs/latest');
     expect(await overview()).toBe(original);
   });
 
   it('is invalid if it forgets its vote, also when it is checked again', async () => {
-    const { exitCode, stdout } = await run('vote-not-saved', './store.mjs', ...rivalCandidates);
+    const { exitCode, stdout } = await simulate('vote-not-saved', `--system ./store.mjs ${rivalCandidates}`);
     expect(stdout).toMatch(
       /^INVALID: two-votes: in term \d+, n\d voted for n\d, restarted, and then voted for/,
     );
@@ -46,9 +51,9 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     const report = await readFile(join(place.path, 'faultline-runs/latest/report.html'), 'utf8');
     expect(report).toContain('The messages that led there');
     const summary = await readFile(join(place.path, 'faultline-runs/latest/summary.md'), 'utf8');
-    for (const text of [stdout, summary, (await place.start('explain')).stdout])
+    for (const text of [stdout, summary, (await inProcess('explain')).stdout])
       expect(text).toMatch(/Raft messages that led to two.*n\d restarts/s);
-    expect((await place.start('check', 'faultline-runs/latest')).stdout).toMatch(/^INVALID: two-votes/);
+    expect((await inProcess('check faultline-runs/latest')).stdout).toMatch(/^INVALID: two-votes/);
   });
 
   it('only gets a warning if its raft is a helper of its own', async () => {
@@ -56,48 +61,52 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
       join(place.path, 'own.mjs'),
       "import store from './store.mjs';\nexport default { ...store, raft: {} };",
     );
-    const { exitCode, stdout } = await run('vote-not-saved', './own.mjs', ...rivalCandidates);
+    const { exitCode, stdout } = await simulate('vote-not-saved', `--system ./own.mjs ${rivalCandidates}`);
     expect(stdout).toMatch(/restarted, and then voted for.*`raft: true`/s);
     expect(exitCode).toBe(exitCodes.valid);
   });
 
   it('is valid in storms, whose strikes repeat the run as a list of ordinary calls', async () => {
-    const test = 'test register --system ./store.mjs --env sim --rate 20 --op-timeout 300ms --seed 1'.split(
-      ' ',
-    );
+    const test = '--system ./store.mjs --rate 20 --op-timeout 300ms --seed 1';
     const storms =
-      '--nodes 3 --nemesis storm,partition,power,pause --nemesis-interval 300ms --warm-up 500ms --time-limit 8s';
+      '--nemesis storm,partition,power,pause --nemesis-interval 300ms --warm-up 500ms --time-limit 8s';
     const saved = (out: string, file: string) => readFile(join(place.path, out, 'latest', file), 'utf8');
-    const first = await place.start(...test, ...storms.split(' '), '--without', 'failover', '--out', 'first');
+    const first = await simulate('', `${test} ${storms} --without failover --out first`);
     expect(first.exitCode).toBe(exitCodes.valid);
     // Without the simulator's alarms, each strike would wait for two elections.
     const [, partitions, pauses] = /under (\d+) partitions, (\d+) pause/.exec(first.stdout) ?? [];
     expect(Number(partitions) + Number(pauses)).toBeGreaterThan(16);
-    await place.start(...test, '--faults', 'first/latest', '--out', 'again');
+    await simulate('', `${test} --faults first/latest --out again`);
     const mainPhase = async (out: string) => (await saved(out, 'history.jsonl')).split('"recovery"')[0];
     expect(await mainPhase('again')).toBe(await mainPhase('first'));
   });
 
   it('stops in storms if a follower takes its term from a snapshot', async () => {
-    const test =
-      'test register --system ./store.mjs --env sim --nodes 3 --rate 40 --op-timeout 300ms --seed 1';
+    const test = '--system ./store.mjs --rate 40 --op-timeout 300ms --seed 1';
     const storms =
       '--nemesis storm,partition --nemesis-interval 300ms --time-limit 60s --settings snapshotEntries=5';
-    const words = `${test} ${storms} --without failover,rerun --fail-fast`.split(' ');
-    const { exitCode, stdout } = await place.startWith({ RAFT_BUG: 'term-from-snapshot' }, ...words);
+    const { exitCode, stdout } = await simulate(
+      'term-from-snapshot',
+      `${test} ${storms} --without failover,rerun --fail-fast`,
+    );
     expect(stdout).toMatch(/^INVALID: .*term-decreased.*the run stopped at its first violation/);
     expect(exitCode).toBe(exitCodes.violation);
     const latest = 'faultline-runs/latest';
     expect(await readFile(join(place.path, latest, 'history.jsonl'), 'utf8')).not.toContain('"recovery"');
-    expect((await place.start('check', latest)).stdout).toMatch(/^INVALID: .*term-decreased/);
+    expect((await inProcess(`check ${latest}`)).stdout).toMatch(/^INVALID: .*term-decreased/);
     const replay = await place.startWith({ RAFT_BUG: 'term-from-snapshot' }, 'replay', latest);
     expect(replay.stdout).toContain('The replay is identical');
   });
 
-  const locally = ['--env', 'local', '--nemesis', 'none'];
+  const runLocally = (adapter: string) =>
+    place.start(
+      ...`test register --system ${adapter} --nodes 3 --rate 20 --time-limit 2s --overtime 60s --nemesis none`.split(
+        ' ',
+      ),
+    );
 
   it('is checked through the local proxies', async () => {
-    const { exitCode, stdout } = await run('', './store.mjs', ...locally);
+    const { exitCode, stdout } = await runLocally('./store.mjs');
     expect(stdout).toMatch(/Raft: [1-9]\d* elections?, [1-9]\d* votes? and [1-9]\d* commits checked/);
     expect(exitCode).toBe(exitCodes.valid);
   });
@@ -115,7 +124,7 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
          start: (node) => store.start({ ...node, peers: node.peers.map((peer) => ofThirdNode(node, peer)) }),
        };`,
     );
-    const { exitCode, stdout } = await run('', './shared-addresses.mjs', ...locally);
+    const { exitCode, stdout } = await runLocally('./shared-addresses.mjs');
     expect(stdout).toMatch(/Not checked:.*Raft's rules \(n\d did not reach n\d through the proxy/s);
     expect(exitCode).toBe(exitCodes.valid);
   });
@@ -125,7 +134,10 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
       join(place.path, 'unmapped.mjs'),
       "import store from './store.mjs';\nexport default { ...store, raftMessage: () => ({}) };",
     );
-    const { exitCode, stdout } = await run('', './unmapped.mjs', '--env', 'sim', '--nemesis', 'none');
+    const { exitCode, stdout } = await simulate(
+      '',
+      '--system ./unmapped.mjs --rate 20 --seed 3 --time-limit 2s --nemesis none',
+    );
     expect(stdout).toMatch(/^UNKNOWN: .*no Raft message could be read/);
     expect(exitCode).toBe(exitCodes.unknown);
   });

@@ -4,12 +4,11 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { type Workplace, workplace } from './compiled-tool.fixture.ts';
-import { runIn } from './tool-in-process.fixture.ts';
+import { type CommandDirectory, commandDirectory, runIn } from './tool-in-process.fixture.ts';
 
-let place: Workplace;
+let place: CommandDirectory;
 beforeAll(async () => {
-  place = await workplace();
+  place = await commandDirectory();
 });
 afterAll(() => place[Symbol.asyncDispose]());
 

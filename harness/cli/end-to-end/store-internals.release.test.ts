@@ -4,8 +4,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
+import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 
 const canSimulate = process.platform === 'linux';
 if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux only\n');
@@ -42,9 +42,9 @@ const adapter = `
   };`;
 
 describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, () => {
-  let place: Workplace;
+  let place: WarmWorkplace;
   beforeAll(async () => {
-    place = await workplace();
+    place = await warmWorkplace();
     await writeFile(join(place.path, 'server.cjs'), server);
     await writeFile(join(place.path, 'store.mjs'), adapter);
   });
@@ -53,9 +53,10 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
   const store = ['--system', './store.mjs', '--nodes', '1'];
 
   it('are checked across power losses, checked again from the run directory, and shown in the report', async () => {
-    const faults = '--nemesis power:all --nemesis-interval 500ms --time-limit 2s --rate 20 --seed 1'.split(
-      ' ',
-    );
+    const faults =
+      '--nemesis power:all --nemesis-interval 500ms --time-limit 2s --rate 20 --seed 1 --without rerun'.split(
+        ' ',
+      );
     const run = await place.start(
       'test',
       'register',
@@ -110,10 +111,10 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
   });
 
   it('end a run with --fail-fast at the first violation that is not known', async () => {
-    const test = ['test', 'register', '--env', 'sim', ...store, '--settings', 'mode=broken'];
-    const flags = '--nemesis none --time-limit 10m --rate 20 --fail-fast --json --continue-after'.split(' ');
+    const test = `register ${store.join(' ')} --settings mode=broken --without rerun`;
+    const flags = '--nemesis none --time-limit 10m --rate 20 --fail-fast --continue-after';
     const endOf = async (known: string) => {
-      await place.start(...test, ...flags, known);
+      await place.simulate(`${test} ${flags} ${known}`);
       return JSON.parse(await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8'))
         .endedEarly;
     };

@@ -32,9 +32,9 @@ it('the shards of a campaign merge into a result that is listed, explained, repl
   expect({ trials, missing }).toEqual({ trials: 2, missing: [] });
   expect((await inProcess('runs')).stdout).toMatch(/invalid .* fuzz\/20/);
   expect((await inProcess('explain')).exitCode).toBe(exitCodes.violation);
-  const replay = await start(`replay faultline-runs/fuzz/latest/${findings[0]?.shortest.run}`);
+  const replay = await inProcess(`replay faultline-runs/fuzz/latest/${findings[0]?.shortest.run}`);
   expect(replay.stdout).toContain('This run is identical to the saved one');
-  expect((await start('keep --name early')).stdout).toContain('reproduced in 1 of 1 run');
+  expect((await inProcess('keep --name early')).stdout).toContain('reproduced in 1 of 1 run');
   expect((await start('gate')).stdout).toMatch(/✗ early \(saved\).*still invalid in 1 of 1 run/s);
 });
 

@@ -13,6 +13,7 @@ import {
   missingToolOf,
   runCommand,
   typeErrorsOf,
+  withoutRerun,
   wordsOf,
   writeFiles,
 } from './examples.fixture.ts';
@@ -51,7 +52,7 @@ it.for(programs)('$source: $command', async (example, { skip }) => {
   const tool = missingToolOf(example);
   if (tool !== undefined) skip(`${tool} is not installed`);
   await writeFiles(directory, example.files);
-  const { exitCode, stdout, stderr } = await runCommand(example.command, directory, bin);
+  const { exitCode, stdout, stderr } = await runCommand(withoutRerun(example), directory, bin);
   expectOutput(stdout, example.output);
   expect(exitCode, stderr).toBe(example.exitCode);
 });

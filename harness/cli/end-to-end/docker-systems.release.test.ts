@@ -1,5 +1,5 @@
 // Tests third-party systems in containers against their known verdicts. Both valid and invalid systems are included, because
-// a harness that always passes proves nothing. FAULTLINE_LONG=1 runs all of them, for a nightly job; the first run installs their packages.
+// a harness that always passes proves nothing. FAULTLINE_LONG=1 runs all of them, every night and before a release; the first run installs their packages.
 
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';

@@ -9,8 +9,10 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const modules = '/usr/share/gocode';
-const canRun =
-  existsSync(join(modules, 'src/github.com/hashicorp/raft-boltdb')) && process.platform === 'linux';
+// In CI a missing package is an error, not a reason to skip.
+const hasModules =
+  existsSync(join(modules, 'src/github.com/hashicorp/raft-boltdb')) || process.env['CI'] !== undefined;
+const canRun = hasModules && process.platform === 'linux';
 if (!canRun)
   process.stderr.write(
     'skipped: the server in Go needs Linux, golang-go and golang-github-hashicorp-raft-boltdb-dev\n',

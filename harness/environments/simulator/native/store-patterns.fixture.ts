@@ -1,0 +1,23 @@
+/** The ways in which testdata/stores.c writes its data. That file describes the bug of each. */
+export const patterns = [
+  'append',
+  'other-file',
+  'dsync',
+  'dsync-header',
+  'dsync-trailer',
+  'torn-tail',
+  'group-commit',
+  'directory-sync',
+  'sync-before-rename',
+  'rewrite',
+  'sendfile',
+  'mmap',
+  'mmap-range',
+  'write-order',
+  'sync-error',
+  'sync-retry',
+  'write-error',
+  'short-write',
+  'sync-timeout',
+  'early-reply',
+];
