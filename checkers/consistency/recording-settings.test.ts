@@ -7,12 +7,13 @@ import { History, type NewOp } from '../history/history.ts';
 import { isLinearizable } from '../linearizability/check.ts';
 import { modelNamed } from '../objects/registry.ts';
 import { randomNumbers } from '../random-numbers.ts';
+import { sampleSize } from '../sample-size.fixture.ts';
 import { historyOf, randomOperations, type SmallOperation } from './every-explanation.fixture.ts';
 import { keepsLevel } from './keeps-level.ts';
 import type { ObjectKind } from './object-kind.ts';
 import type { RecordingSettings } from './objects.ts';
 
-const count = process.env['FAULTLINE_LONG'] === undefined ? 75 : 3_000;
+const count = sampleSize(15, 75, 3_000);
 
 /** Many of these small histories keep a guarantee, but have too few writes that a read followed. */
 function validityOf({ validity, summary }: CheckResult): Validity {

@@ -1,6 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { isQuick } from '../sample-size.fixture.ts';
 import { FileDecoder } from './decode-file.ts';
 import { HistoryFileError, readHistory } from './read-history-file.ts';
 
@@ -111,7 +112,7 @@ it('names the place of zero bytes after text', async () => {
   await expect(readHistory([Buffer.from(text)], 'h')).rejects.toThrow('h:2: ');
 });
 
-it('a gzip file is unpacked as a stream', async () => {
+it.skipIf(isQuick)('a gzip file is unpacked as a stream', async () => {
   // A small file can unpack to more than there is memory.
   const packed = gzipSync(Buffer.alloc(40 * 2 ** 20, 'a line of text\n'));
   let largest = 0;

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import * as fc from '../fast-check.fixture.ts';
 import type { History } from '../history/history.ts';
 import { formatOp } from '../history/json-lines/operation-json.ts';
+import { sampleSize } from '../sample-size.fixture.ts';
 import { histories } from './random-operations.fixture.ts';
 import { parseHistory } from './read-history-file.ts';
 
@@ -20,7 +21,7 @@ it.each([true, false])(
         expect(back.history.operations()).toEqual(history.operations());
         expect(written(back.history)).toBe(written(history));
       }),
-      { numRuns: 100 },
+      { numRuns: sampleSize(15, 100) },
     );
   },
 );

@@ -2,6 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../json.ts';
+import { isQuick } from '../sample-size.fixture.ts';
 import { stats } from '../stats.ts';
 import { History, HistoryBuilder, type NewOp } from './history.ts';
 import {
@@ -124,7 +125,7 @@ describe('a history', () => {
     );
   });
 
-  it('a million operations take well under 1 GB', () => {
+  it.skipIf(isQuick)('a million operations take well under 1 GB', () => {
     const operations = 150_000;
     const before = heldBytes();
     const history = longHistory(operations);

@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { sampleSize } from '../../checkers/sample-size.fixture.ts';
 import { nanosPerMs as ms, nanosPerSecond } from '../../harness/core/time/clock.ts';
 import type { TrafficEvent } from '../../harness/core/traffic-tap.ts';
 import { arrivalBytes, type PacketRecord } from './capture-records.ts';
@@ -70,7 +71,7 @@ it('reports every datagram after all that may have caused it, and never late', (
     }
     expect(reported.size).toBe(sent.length);
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  fc.assert(property, { seed: 1, numRuns: sampleSize(5, 40) });
 });
 
 it.each(steps)(

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '../../checkers/sample-size.fixture.ts';
 import { nanosPerSecond } from '../../harness/core/time/clock.ts';
 import { overflow, type TrafficEvent } from '../../harness/core/traffic-tap.ts';
 import { probePort } from '../../harness/network/helper/protocol.ts';
@@ -10,7 +11,7 @@ import { Captures } from './recording.fixture.ts';
 import { streamsOf } from './traffic.fixture.ts';
 
 const { syn, ack, fin, rst } = tcpFlags;
-const seeded = { seed: 1, numRuns: 60 };
+const seeded = { seed: 1, numRuns: sampleSize(15, 60) };
 
 /** A number stands for that many seconds of silence. */
 function record(steps: readonly (Packet | number)[], captures = new Captures()): TrafficEvent[] {

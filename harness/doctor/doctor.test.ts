@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isQuick } from '../../checkers/sample-size.fixture.ts';
 import { whyNoLocalSkew } from '../core/clock-skew/clock-binary.ts';
 import type { Environment, EnvironmentProvider, Evidence, Node } from '../core/environment.ts';
 import { EnvironmentError } from '../core/errors.ts';
@@ -127,17 +128,21 @@ describe('the table of faults', () => {
 });
 
 describe('a trial', () => {
-  it('of the local environment gives the same result as a run', async () => {
-    const trial = await tryEnvironment(localEnvironment(), ['delay', 'reset', 'clock', 'loss'], {
-      signal,
-      note,
-    });
-    expect(trial.get('basics')).toEqual({ verdict: 'works' });
-    expect(trial.get('delay')).toEqual({ verdict: 'works' });
-    expect(trial.get('reset')).toEqual({ verdict: 'works' });
-    expect(trial.get('clock')?.verdict).toBe(whyNoLocalSkew() === undefined ? 'works' : 'not here');
-    expect(trial.get('loss')).toEqual({ verdict: 'not here', reason: localEnvironment().never?.('loss') });
-  }, 60_000);
+  it.skipIf(isQuick)(
+    'of the local environment gives the same result as a run',
+    async () => {
+      const trial = await tryEnvironment(localEnvironment(), ['delay', 'reset', 'clock', 'loss'], {
+        signal,
+        note,
+      });
+      expect(trial.get('basics')).toEqual({ verdict: 'works' });
+      expect(trial.get('delay')).toEqual({ verdict: 'works' });
+      expect(trial.get('reset')).toEqual({ verdict: 'works' });
+      expect(trial.get('clock')?.verdict).toBe(whyNoLocalSkew() === undefined ? 'works' : 'not here');
+      expect(trial.get('loss')).toEqual({ verdict: 'not here', reason: localEnvironment().never?.('loss') });
+    },
+    60_000,
+  );
 
   it('of an environment that cannot start has its error for all capabilities', async () => {
     const provider: EnvironmentProvider = {

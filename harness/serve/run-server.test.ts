@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { isQuick } from '../../checkers/sample-size.fixture.ts';
 import type { LiveFigures } from '../../reports/html/run-browser/live-page.ts';
 import { serveRuns } from './run-server.ts';
 
@@ -330,7 +331,7 @@ describe('a run', () => {
   });
 });
 
-it('lists a thousand runs', async () => {
+it.skipIf(isQuick)('lists a thousand runs', async () => {
   const many = await mkdtemp(join(tmpdir(), 'faultline-serve-'));
   try {
     for (let i = 0; i < 1_000; i++) {

@@ -8,6 +8,7 @@ import { simulatedKvOps } from '../../checkers/objects/kv/simulated-kv.fixture.t
 import { referencedIds } from '../../checkers/operation-reference.ts';
 import { randomNumbers } from '../../checkers/random-numbers.ts';
 import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts';
+import { isQuick, sampleSize } from '../../checkers/sample-size.fixture.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { markdownReport } from '../files/markdown.ts';
 import { RunView } from '../html/run-view.ts';
@@ -83,6 +84,7 @@ it.each(Object.entries(objects))(
     for (let seed = 1; seed <= 14; seed++) {
       const history = History.of(new BuggyStore(object, seed).ops);
       for (const spec of object.checkers) runs.push(...(await redRuns(history, spec, seed)));
+      if (isQuick && runs.length > 1) break;
     }
     expect(runs.length).toBeGreaterThan(1);
     for (const run of runs) expectOneIncident(run);
@@ -93,7 +95,7 @@ it.each(Object.entries(objects))(
 it('a red result describes one incident: watches', async () => {
   const calls = ['get', 'put', 'delete', 'watch', 'watch'];
   const runs: TestRun[] = [];
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= sampleSize(20, 60); seed++) {
     const random = randomNumbers(seed);
     const ops = simulatedKvOps(seed, {
       operations: 16,

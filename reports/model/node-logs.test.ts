@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '../../checkers/sample-size.fixture.ts';
 import { randomSource, second } from '../testdata/synthetic-ops.ts';
 import { staleRun } from '../testdata/synthetic-run.ts';
 import { aligned, type ClockSample, stampOf } from './log-times.ts';
@@ -51,7 +52,7 @@ describe('the lines of one node', () => {
   const random = randomSource(Number(process.env['FAULTLINE_TEST_SEED'] ?? 1));
 
   it('stay in order however the clock is set, and never get a time after they were written', () => {
-    for (let trial = 0; trial < 300; trial++) {
+    for (let trial = 0; trial < sampleSize(30, 300); trial++) {
       const samples: ClockSample[] = [];
       for (let at = 5 + 10 * random(); at < 60; at += 3 + 10 * random()) {
         const aheadMs = random() < 0.3 ? 0 : Math.round((random() - 0.6) * 40_000);

@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseHistory } from '../../checkers/formats/read-history-file.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
+import { isQuick } from '../../checkers/sample-size.fixture.ts';
 import { formatAddress, parseAddress } from '../client/address.ts';
 import { historyLines } from '../client/history-lines.ts';
 import { parseSearch } from '../client/search.ts';
@@ -68,7 +69,7 @@ describe('the picture of the timeline', () => {
     return timelinePicture(operations, { from: 0, to: operations.data.end, rows }).markup;
   }
 
-  it('shows one unknown among ten thousand ok operations', () => {
+  it.skipIf(isQuick)('shows one unknown among ten thousand ok operations', () => {
     expect(reads(10_000, () => 'ok')).not.toContain('class="f-infoMark"');
     expect(reads(10_000, (i) => (i === 5_000 ? 'info' : 'ok'))).toContain('class="f-infoMark"');
   });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import * as fc from '../../fast-check.fixture.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { canonicalJson, type Json } from '../../json.ts';
+import { isQuick, sampleSize } from '../../sample-size.fixture.ts';
 import { json } from '../random-operations.fixture.ts';
 import { readHistory } from '../read-history-file.ts';
 import { readEdn } from './read-edn.ts';
@@ -86,7 +87,7 @@ describe('readEdn', () => {
     expect(complaint(text)).toBe(message);
   });
 
-  it('survives a million brackets, and tokens and strings of a million characters', () => {
+  it.skipIf(isQuick)('survives a million brackets, and tokens and strings of a million characters', () => {
     for (const bracket of ['[', '(', '{', '#{', '#_', '#a ', '{:a ']) {
       expect(complaint(bracket.repeat(1_000_000))).toMatch(/nested deeper than 100 levels$/);
     }
@@ -102,7 +103,7 @@ it('any JSON value that is written reads back equal', () => {
         canonicalJson(value),
       ]);
     }),
-    { numRuns: 1000 },
+    { numRuns: sampleSize(100, 1000) },
   );
 });
 

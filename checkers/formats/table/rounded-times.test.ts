@@ -6,6 +6,7 @@ import { budget } from '../../checker.ts';
 import { check } from '../../linearizability/check.ts';
 import { randomNumbers } from '../../linearizability/testing/random-history.fixture.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
+import { sampleSize } from '../../sample-size.fixture.ts';
 import { parseHistory } from '../read-history-file.ts';
 
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 7_000_000);
@@ -52,7 +53,7 @@ function tableOf(calls: readonly Call[]): string {
 }
 
 it('a correct register stays valid if its times are rounded down to milliseconds', async () => {
-  for (let seed = firstSeed; seed < firstSeed + 300; seed++) {
+  for (let seed = firstSeed; seed < firstSeed + sampleSize(40, 300); seed++) {
     const table = tableOf(callsFrom(randomNumbers(seed)));
     const { validity } = await check(
       parseHistory(table, 'h').history,

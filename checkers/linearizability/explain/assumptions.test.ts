@@ -6,13 +6,14 @@ import { budget } from '../../checker.ts';
 import type { Operation, Result } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
+import { sampleSize } from '../../sample-size.fixture.ts';
 import { check } from '../check.ts';
 import { everyOrder } from '../testing/brute-force.fixture.ts';
 import { historyOf } from '../testing/history-script.fixture.ts';
 import { randomHistory, randomNumbers } from '../testing/random-history.fixture.ts';
 import { isNilRead } from './nil-reads.ts';
 
-const histories = process.env['FAULTLINE_LONG'] === '1' ? 600 : 250;
+const histories = sampleSize(75, 250, 600);
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 57_000_000);
 
 /** Values that are easily confused with each other. */
@@ -94,5 +95,5 @@ it('verdicts match brute force for both meanings of a nil read, and suggested as
       expect({ seed, nilReads, validIf, isValid }).toEqual({ seed, nilReads, validIf, isValid: true });
     }
   }
-  expect(Math.min(...Object.values(seen))).toBeGreaterThan(10);
+  expect(Math.min(...Object.values(seen))).toBeGreaterThan(sampleSize(0, 10));
 });

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
 import { History, type NewOp } from '../../history/history.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
+import { sampleSize } from '../../sample-size.fixture.ts';
 import { check } from '../check.ts';
 import { everyOrder } from '../testing/brute-force.fixture.ts';
 import { Dice } from '../testing/random-model-history.fixture.ts';
@@ -34,7 +35,7 @@ function historyWithLoss(dice: Dice): History {
 
 it('the culprit of a lost write is the first operation after whose completion no order is left', async () => {
   const model = casRegister();
-  for (let seed = 1; seed <= 200; seed++) {
+  for (let seed = 1; seed <= sampleSize(30, 200); seed++) {
     const history = historyWithLoss(new Dice(seed));
     const all = history.operations();
     // Only reads overlap, and an open read constrains nothing.

@@ -6,6 +6,7 @@ import type { Operation } from '../../history/operation.ts';
 import { decideKey } from '../../linearizability/portfolio.ts';
 import { shrink } from '../../linearizability/shrink/shrink.ts';
 import { subhistoryOf } from '../../linearizability/subhistory.ts';
+import { sampleSize } from '../../sample-size.fixture.ts';
 import { queue } from './queue-model.ts';
 import { uniqueQueue } from './queue-order.ts';
 import { simulatedQueue } from './random-queue.fixture.ts';
@@ -15,7 +16,7 @@ const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 50_000_000);
 const model = queue();
 
 it('an order is found for long simulated histories, and none after two results were exchanged', () => {
-  for (let seed = firstSeed; seed < firstSeed + 30; seed++) {
+  for (let seed = firstSeed; seed < firstSeed + sampleSize(10, 30); seed++) {
     const shape = { operations: 2_000, processes: 1 + (seed % 30), puts: 0.5, crashed: (seed % 3) * 0.02 };
     const operations = simulatedQueue(seed, shape);
     expect(decideKey(subhistoryOf(model, operations), { budget: unlimited }), `seed ${seed}`).toMatchObject({

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { isQuick } from '../../sample-size.fixture.ts';
 import { checkRaft } from '../check-raft.ts';
 import { cluster, network } from '../cluster.fixture.ts';
 import { type GroupOverview, isFolded } from './overview.ts';
@@ -19,20 +20,23 @@ it('ends each log where its node last showed it', () => {
   ]);
 });
 
-it('stays small after many elections, and keeps the entries that a lagging node is compared with', () => {
-  const nodes = cluster();
-  for (let term = 2; term <= 300; term++) {
-    nodes.ask('n1', 'n2', term, [term - 1, term - 1]);
-    for (const follower of term <= 50 ? ['n2', 'n3'] : ['n2'])
-      nodes.append('n1', follower, term, [term - 1, term - 1], [term], term - 1);
-  }
-  const { overview } = nodes.findings();
-  const { elections, finalLogs } = overview.groups[0] as GroupOverview;
-  expect(elections).toHaveLength(200);
-  expect(elections.filter(isFolded)).toMatchObject([{ count: 101, wins: 101, minTerm: 101, maxTerm: 201 }]);
-  expect(finalLogs[0]?.log).toContainEqual({ term: 50, from: 50, to: 50 });
-  expect(finalLogs[0]?.log.length).toBeLessThan(20);
-});
+it.skipIf(isQuick)(
+  'stays small after many elections, and keeps the entries that a lagging node is compared with',
+  () => {
+    const nodes = cluster();
+    for (let term = 2; term <= 300; term++) {
+      nodes.ask('n1', 'n2', term, [term - 1, term - 1]);
+      for (const follower of term <= 50 ? ['n2', 'n3'] : ['n2'])
+        nodes.append('n1', follower, term, [term - 1, term - 1], [term], term - 1);
+    }
+    const { overview } = nodes.findings();
+    const { elections, finalLogs } = overview.groups[0] as GroupOverview;
+    expect(elections).toHaveLength(200);
+    expect(elections.filter(isFolded)).toMatchObject([{ count: 101, wins: 101, minTerm: 101, maxTerm: 201 }]);
+    expect(finalLogs[0]?.log).toContainEqual({ term: 50, from: 50, to: 50 });
+    expect(finalLogs[0]?.log.length).toBeLessThan(20);
+  },
+);
 
 it('keeps the first groups, each with only its own nodes', () => {
   const nodes = network();

@@ -5,12 +5,13 @@ import { budget, type CheckResult } from '../../checker.ts';
 import type { CycleEvidence } from '../../counterexample.ts';
 import { History, type NewOp } from '../../history/history.ts';
 import type { Json } from '../../json.ts';
+import { sampleSize } from '../../sample-size.fixture.ts';
 import { randomTransactions } from '../differential/random-transactions.fixture.ts';
 import { historyOf } from '../differential/scripted-transactions.fixture.ts';
 import { type Level, levels } from '../levels.ts';
 import { transactional } from '../transactional.ts';
 
-const seeds = process.env['FAULTLINE_LONG'] === '1' ? 150 : 75;
+const seeds = sampleSize(15, 75, 150);
 
 /** `[invoked, completed, value]` of transactions of different processes. */
 async function check(
@@ -116,7 +117,7 @@ it.each(['lists', 'registers'] as const)('names the transactions of every violat
       );
     }
   }
-  expect(found).toBeGreaterThan(50);
+  expect(found).toBeGreaterThan((2 * seeds) / 3);
 });
 
 it('calls write skew by its name although another order of two writes would make it read skew', async () => {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { budget, compose } from '../../../checkers/checker.ts';
 import { HistoryBuilder } from '../../../checkers/history/history.ts';
+import { isQuick } from '../../../checkers/sample-size.fixture.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { crashCases } from '../../core/process/crash-cases.fixture.ts';
 import { crashExcerpt } from '../../core/process/process-log.ts';
@@ -41,7 +42,7 @@ const table = JSON.parse(
   readFileSync(new URL('../../core/process/testdata/released-names.json', import.meta.url), 'utf8'),
 ) as Record<string, Record<string, string>>;
 
-it('matches every signature that a release gave a crash', async () => {
+it.skipIf(isQuick)('matches every signature that a release gave a crash', async () => {
   const cases = crashCases();
   const unmatched: string[] = [];
   for (const [title, names] of Object.entries(table)) {

@@ -4,6 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
+import { isQuick } from '../../../checkers/sample-size.fixture.ts';
+import { needsLinux } from '../needs-linux.fixture.ts';
 import {
   eventually,
   identityOf,
@@ -41,7 +43,8 @@ async function sleeper(
   return { child, identity };
 }
 
-test('/proc and ps agree on a process', async () => {
+test('/proc and ps agree on a process', async (context) => {
+  needsLinux(context, '/proc');
   const { identity } = await sleeper();
   const fromProc = procTable.read(identity.pid);
   const fromPs = psTable.read(identity.pid);
@@ -50,6 +53,7 @@ test('/proc and ps agree on a process', async () => {
   for (const state of [fromPs?.state, fromProc?.state]) expect(state).toMatch(/^[RSD]/);
   expect(psTable.all().map(({ pid }) => pid)).toContain(identity.pid);
   expect(procTable.all().map(({ pid }) => pid)).toContain(identity.pid);
+  expect(procTable.read(process.pid)?.threads).toBeGreaterThan(1);
 });
 
 test('the state follows signals', async () => {
@@ -78,7 +82,6 @@ test('a process is alive until its last thread ends', () => {
   expect(isAlive(stat('Z', 3))).toBe(true);
   expect(isAlive(stat('Z', 1))).toBe(false);
   expect(isAlive(stat('X', 1))).toBe(false);
-  expect(procTable.read(process.pid)?.threads).toBeGreaterThan(1);
 });
 
 test('a process with another start time is neither found nor killed', async () => {
@@ -92,43 +95,40 @@ test('a process with another start time is neither found nor killed', async () =
   expect(await eventually(() => stateOf(identity) === 'dead', 2_000)).toBe(true);
 });
 
-test('processes are found by the full value of an environment variable', async () => {
+test('processes are found by the full value of an environment variable', async (context) => {
+  needsLinux(context, '/proc');
   const trial = `${process.pid}-abc`;
   const { identity } = await sleeper({ env: { FAULTLINE_TRIAL: trial } });
   await sleeper({ env: { FAULTLINE_TRIAL: `${trial}d` } });
   expect(liveProcessesWithVariable('FAULTLINE_TRIAL', trial).map(({ pid }) => pid)).toEqual([identity.pid]);
 });
 
-test.runIf(process.platform === 'linux')(
-  'a process that has overwritten its environment is found by its working directory',
-  async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'faultline-'));
-    directories.push(directory);
-    // Redis and PostgreSQL overwrite their environment with a title. An empty environment looks the same.
-    const { identity: overwritten } = await sleeper({ env: {}, cwd: directory });
-    await sleeper({ env: { PATH: '/bin' }, cwd: directory });
-    await sleeper({ env: {}, cwd: tmpdir() });
-    expect(liveProcessesWithVariable('FAULTLINE_TRIAL', 'none', directory).map(({ pid }) => pid)).toEqual([
-      overwritten.pid,
-    ]);
-    expect(liveProcessesWithVariable('FAULTLINE_TRIAL', 'none')).toEqual([]);
-  },
-);
+test('a process that has overwritten its environment is found by its working directory', async (context) => {
+  needsLinux(context, '/proc');
+  const directory = mkdtempSync(join(tmpdir(), 'faultline-'));
+  directories.push(directory);
+  // Redis and PostgreSQL overwrite their environment with a title. An empty environment looks the same.
+  const { identity: overwritten } = await sleeper({ env: {}, cwd: directory });
+  await sleeper({ env: { PATH: '/bin' }, cwd: directory });
+  await sleeper({ env: {}, cwd: tmpdir() });
+  expect(liveProcessesWithVariable('FAULTLINE_TRIAL', 'none', directory).map(({ pid }) => pid)).toEqual([
+    overwritten.pid,
+  ]);
+  expect(liveProcessesWithVariable('FAULTLINE_TRIAL', 'none')).toEqual([]);
+});
 
-test.runIf(process.platform === 'linux')(
-  'killWithVariable waits until memory, files and ports are released',
-  async () => {
-    const mark = `${process.pid}-large`;
-    // Releasing this much memory takes the kernel a measurable time.
-    const child = spawn(
-      process.execPath,
-      ['-e', 'const kept = Buffer.alloc(5e8, 1); console.log("full"); setInterval(() => kept, 1e3)'],
-      { env: { ...process.env, FAULTLINE_TEST_MARK: mark }, stdio: ['ignore', 'pipe', 'ignore'] },
-    );
-    started.push(child);
-    await once(child.stdout, 'data');
-    const { found, areGone } = await killWithVariable('FAULTLINE_TEST_MARK', mark, 10_000);
-    expect([found.map(({ pid }) => pid), areGone]).toEqual([[child.pid], true]);
-    expect(found.map(stateOf)).toEqual(['dead']);
-  },
-);
+test.skipIf(isQuick)('killWithVariable waits until memory, files and ports are released', async (context) => {
+  needsLinux(context, '/proc');
+  const mark = `${process.pid}-large`;
+  // Releasing this much memory takes the kernel a measurable time.
+  const child = spawn(
+    process.execPath,
+    ['-e', 'const kept = Buffer.alloc(5e8, 1); console.log("full"); setInterval(() => kept, 1e3)'],
+    { env: { ...process.env, FAULTLINE_TEST_MARK: mark }, stdio: ['ignore', 'pipe', 'ignore'] },
+  );
+  started.push(child);
+  await once(child.stdout, 'data');
+  const { found, areGone } = await killWithVariable('FAULTLINE_TEST_MARK', mark, 10_000);
+  expect([found.map(({ pid }) => pid), areGone]).toEqual([[child.pid], true]);
+  expect(found.map(stateOf)).toEqual(['dead']);
+});

@@ -2,6 +2,7 @@ import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { isQuick } from '../../../checkers/sample-size.fixture.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { faultBands } from '../nemesis/registry.ts';
 import { ExceptionWatch } from './watch-exceptions.ts';
@@ -148,17 +149,20 @@ it('leaves a Go panic to its exit', () => {
   expect(watched('', lastWords, { exits: [{ node: 'app', code: 2, signal: null, lastWords }] })).toEqual([]);
 });
 
-it('counts exactly in a log of several chunks, and finds a rare bug among many outage errors', () => {
-  const outages = Array.from({ length: 30 }, (_, i) => python('TimeoutError: timed out', 100 + i));
-  const log = [
-    ...outages,
-    `${java}\n`.repeat(4_000),
-    'GET /\n'.repeat(400_000),
-    python('TypeError: rare'),
-    'GET /',
-  ];
-  const found = watched('', log.join('\n'));
-  expect(found).toContain('1 bug TypeError: rare @ /srv/app.py:12');
-  expect(found).toHaveLength(21);
-  expect(watched('', log.slice(30).join('\n')).map((each) => each.split(' ')[0])).toEqual(['4000', '1']);
-});
+it.skipIf(isQuick)(
+  'counts exactly in a log of several chunks, and finds a rare bug among many outage errors',
+  () => {
+    const outages = Array.from({ length: 30 }, (_, i) => python('TimeoutError: timed out', 100 + i));
+    const log = [
+      ...outages,
+      `${java}\n`.repeat(4_000),
+      'GET /\n'.repeat(400_000),
+      python('TypeError: rare'),
+      'GET /',
+    ];
+    const found = watched('', log.join('\n'));
+    expect(found).toContain('1 bug TypeError: rare @ /srv/app.py:12');
+    expect(found).toHaveLength(21);
+    expect(watched('', log.slice(30).join('\n')).map((each) => each.split(' ')[0])).toEqual(['4000', '1']);
+  },
+);

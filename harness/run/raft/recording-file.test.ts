@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { checkRaft } from '../../../checkers/raft/check-raft.ts';
 import type { RaftEvent } from '../../../checkers/raft/events.ts';
 import { undisturbed } from '../../../checkers/raft/rules/knowledge.ts';
+import { isQuick } from '../../../checkers/sample-size.fixture.ts';
 import { readRaftRecording, writeRaftRecording } from './recording-file.ts';
 
 // From a run of a store that forgets its vote, without the later appends.
@@ -69,33 +70,36 @@ test('a directory without a recording has none', async () => {
   expect(await readRaftRecording(import.meta.dirname)).toBeUndefined();
 });
 
-test("one of etcd's membership changes has no breach, until any one election loses its votes", async () => {
-  const recording = await readRaftRecording(`${import.meta.dirname}/testdata/etcd-membership`);
-  const events = [...(recording?.events ?? [])];
-  const requestedChanges = [{ from: -Infinity, targets: ['n1', 'n2', 'n3'] }];
-  const rulesWithoutVotesIn = (term: number) => {
-    const mutated = events.map((event) =>
-      event.kind !== 'start' && event.message.type === 'vote-reply' && event.message.term === term
-        ? { ...event, message: { ...event.message, granted: false } }
-        : event,
+test.skipIf(isQuick)(
+  "one of etcd's membership changes has no breach, until any one election loses its votes",
+  async () => {
+    const recording = await readRaftRecording(`${import.meta.dirname}/testdata/etcd-membership`);
+    const events = [...(recording?.events ?? [])];
+    const requestedChanges = [{ from: -Infinity, targets: ['n1', 'n2', 'n3'] }];
+    const rulesWithoutVotesIn = (term: number) => {
+      const mutated = events.map((event) =>
+        event.kind !== 'start' && event.message.type === 'vote-reply' && event.message.term === term
+          ? { ...event, message: { ...event.message, granted: false } }
+          : event,
+      );
+      const { breaches } = checkRaft(
+        { source: 'network', events: mutated },
+        {
+          ...undisturbed,
+          firstFaultAt: 0,
+          requestedChanges,
+          stateLostAt: new Map(['n1', 'n2', 'n3'].map((node) => [node, 0])),
+        },
+      );
+      return breaches.map(({ rule }) => rule);
+    };
+    const ledTerms = new Set(
+      events.flatMap((event) =>
+        event.kind === 'send' && event.message.type === 'append' ? event.message.term : [],
+      ),
     );
-    const { breaches } = checkRaft(
-      { source: 'network', events: mutated },
-      {
-        ...undisturbed,
-        firstFaultAt: 0,
-        requestedChanges,
-        stateLostAt: new Map(['n1', 'n2', 'n3'].map((node) => [node, 0])),
-      },
-    );
-    return breaches.map(({ rule }) => rule);
-  };
-  const ledTerms = new Set(
-    events.flatMap((event) =>
-      event.kind === 'send' && event.message.type === 'append' ? event.message.term : [],
-    ),
-  );
-  expect(rulesWithoutVotesIn(0)).toEqual([]);
-  expect(ledTerms.size).toBeGreaterThan(5);
-  for (const term of ledTerms) expect(rulesWithoutVotesIn(term)).toEqual(['leader-without-majority']);
-});
+    expect(rulesWithoutVotesIn(0)).toEqual([]);
+    expect(ledTerms.size).toBeGreaterThan(5);
+    for (const term of ledTerms) expect(rulesWithoutVotesIn(term)).toEqual(['leader-without-majority']);
+  },
+);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import * as fc from '../../../../checkers/fast-check.fixture.ts';
+import { sampleSize } from '../../../../checkers/sample-size.fixture.ts';
 import { decodeBatch, encodeBatch, type LogBatch } from './log-batch.ts';
 
 const seed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 20_261_123);
@@ -46,7 +47,7 @@ describe('the encoding of a batch', () => {
       fc.property(batch, (each) => {
         expect(decodeBatch(encodeBatch(each))).toEqual(each);
       }),
-      { seed, numRuns: 1000 },
+      { seed, numRuns: sampleSize(100, 1000) },
     );
   });
 
@@ -68,7 +69,7 @@ describe('the encoding of a batch', () => {
           });
         }
       }),
-      { seed, numRuns: 30 },
+      { seed, numRuns: sampleSize(5, 30) },
     );
   });
 

@@ -1,6 +1,7 @@
 // Logs with several segments.
 
 import { describe, expect, test } from 'vitest';
+import { isQuick } from '../../../../checkers/sample-size.fixture.ts';
 import type { Entry } from '../../raft/messages.ts';
 import { MemoryDisk } from './memory-disk.fixture.ts';
 import {
@@ -76,7 +77,7 @@ describe('a log of several segments', () => {
     for (const number of [1, 2]) {
       const file = segmentPath(number);
       const bytes = disk.contents(file);
-      for (let position = 0; position < bytes.length; position += 1) {
+      for (let position = 0; position < bytes.length; position += isQuick ? 7 : 1) {
         const damaged = disk.afterPowerLoss();
         damaged.put(file, flipped(bytes, position, position % 8));
         await expect(recover(damaged, small), `${file} ${position}`).rejects.toThrow(

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import protobuf from 'protobufjs';
 import { describe, expect, test } from 'vitest';
+import { isQuick } from '../../../../checkers/sample-size.fixture.ts';
 import { type Conversation, readConversation, testDecoderProperties } from '../conversation.fixture.ts';
 import { maxMessageBytes, maxNesting, tooDeep, tooLarge } from '../payload.ts';
 import { frameFlags, frameTypes, maxOpenStreams, preface } from './grpc/http2.ts';
@@ -174,7 +175,7 @@ test('a response without a request is unread', () => {
 describe('the limits of a connection', () => {
   const lastCall = caller(open(99_999), data(99_999, entry));
 
-  test('calls count until they end or are reset', () => {
+  test.skipIf(isQuick)('calls count until they end or are reset', () => {
     const ids = streamIds(maxOpenStreams);
     const calls = caller(...ids.map((id) => open(id, {}, endStream)));
     expect(read(calls, lastCall)).toEqual(['more than 10000 unfinished gRPC calls on one connection']);
@@ -182,7 +183,7 @@ describe('the limits of a connection', () => {
       expect(read(calls, end, lastCall)).toEqual([entryJson]);
   });
 
-  test('unfinished messages count until they are reset', () => {
+  test.skipIf(isQuick)('unfinished messages count until they are reset', () => {
     const part = message(Buffer.alloc(14 << 20), 0, maxMessageBytes);
     const calls = streamIds(5).map((id) => caller(open(id), data(id, part)));
     expect(read(...calls)).toEqual(['more than 64 MiB of unfinished gRPC messages on one connection']);
