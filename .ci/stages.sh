@@ -1,11 +1,13 @@
 # Runs the named stages of a script, and says at the end what failed and how to repeat only that.
 #
 # The script sets `stages` to the names in their order, defines a function `stage_NAME` for each, and calls `run_stages "$@"`.
+# Stages that are also in `release_stages` run only by name, or with `--all`.
 # It may also define `needs STAGE`, which prints the stages that must run with that one, and `clean_up`.
 #
 # A stage runs in a subshell that stops at the first error. Its arguments are the files that were selected as STAGE:FILE.
 # It can use `$scratch`, a directory that is removed at the end, and list the files that failed in `$FAILED_FILES`.
 
+release_stages=()
 needs() { :; }
 clean_up() { :; }
 
@@ -27,7 +29,13 @@ to_repeat=()
 
 select_stages() {
   local argument stage needed
-  [ $# -gt 0 ] || set -- "${stages[@]}"
+  if [ "$*" = --all ]; then
+    set -- "${stages[@]}"
+  elif [ $# -eq 0 ]; then
+    for stage in "${stages[@]}"; do
+      [[ " ${release_stages[*]} " == *" $stage "* ]] || set -- "$@" "$stage"
+    done
+  fi
   for argument; do
     stage=${argument%%:*}
     if [[ " ${stages[*]} " != *" $stage "* ]]; then
@@ -50,10 +58,17 @@ repeat_later() {
   if [ $# -eq 0 ]; then to_repeat+=("$stage"); else to_repeat+=("${@/#/$stage:}"); fi
 }
 
-summary_line() { printf '%-12s %3d:%02d  %s' "$1" $(($2 / 60)) $(($2 % 60)) "$3"; }
+minutes() { printf '%3d:%02d' $(($1 / 60)) $(($1 % 60)); }
+
+# Takes a name, the elapsed seconds, the CPU seconds and an outcome.
+summary_line() { printf '%-12s %s %s CPU%s' "$1" "$(minutes "$2")" "$(minutes "$3")" "${4:+  $4}"; }
+
+# The CPU time of the processes that this script has waited for, which leaves out containers.
+cpu_seconds() { awk -v hz="$(getconf CLK_TCK)" '{ sub(/.*\) /, ""); print int(($14 + $15) / hz) }' "/proc/$$/stat"; }
 
 run_stage() {
-  local stage=$1 started=$SECONDS outcome=passed
+  local stage=$1 started=$SECONDS cpu_before outcome=passed
+  cpu_before=$(cpu_seconds)
   echo "ci: stage $stage"
   : >"$FAILED_FILES"
   # Bash would ignore `set -e` if this were the condition of an `if`.
@@ -66,7 +81,7 @@ run_stage() {
     if [ -s "$FAILED_FILES" ]; then files_of[$stage]=$(<"$FAILED_FILES"); fi
     repeat_later "$stage" ${files_of[$stage]-}
   fi
-  summary+=("$(summary_line "$stage" $((SECONDS - started)) "$outcome")")
+  summary+=("$(summary_line "$stage" $((SECONDS - started)) $(($(cpu_seconds) - cpu_before)) "$outcome")")
   echo "ci: ${summary[-1]}"
   source "$scratch/environment"
 }
@@ -78,11 +93,11 @@ finish() {
   clean_up
   rm -rf "$scratch"
   for stage in "${pending[@]}"; do
-    summary+=("$(printf '%-20s %s' "$stage" 'not finished')")
+    summary+=("$(printf '%-31s %s' "$stage" 'not finished')")
     repeat_later "$stage" ${files_of[$stage]-}
   done
   echo
-  printf '%s\n' "${summary[@]}" "$(summary_line total "$SECONDS" '' | sed 's/ *$//')"
+  printf '%s\n' "${summary[@]}" "$(summary_line total "$SECONDS" "$(cpu_seconds)")"
   if [ ${#to_repeat[@]} -gt 0 ]; then
     printf '\nTo repeat what did not pass:\n%s\n' "$0 ${to_repeat[*]}"
     [ "$code" -ne 0 ] || code=1

@@ -166,12 +166,19 @@ describe('house rules', () => {
     expect(
       all.filter(
         (file) =>
-          !/^[a-z0-9]+(-[a-z0-9]+)*(\.(test|contract|fixture|property|slow|e2e|mocking))*\.ts$/.test(
+          !/^[a-z0-9]+(-[a-z0-9]+)*(\.(test|contract|fixture|property|slow|e2e|release|mocking))*\.ts$/.test(
             basename(file),
           ),
       ),
     ).toEqual([]);
     expect(all.filter((file) => bags.test(basename(file)))).toEqual([]);
+  });
+
+  it('CONTRIBUTING says when to run each release test', () => {
+    const names = all.flatMap((file) => /([^/]+)\.release\.test\.ts$/.exec(file)?.[1] ?? []);
+    const guide = readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8');
+    const rows = /^### Release tests\n[^]*?^#/m.exec(guide)?.[0].matchAll(/^\|.*\| `(.+)` \|$/gm) ?? [];
+    expect(new Set([...rows].flatMap(([, cell = '']) => cell.split(' ')))).toEqual(new Set(names));
   });
 
   it('functions have at most 100 lines', () => {

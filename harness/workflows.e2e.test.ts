@@ -22,6 +22,12 @@ it("the repository's workflow tests the runner that init writes", () => {
   for (const line of [...written, allowNamespaces]) expect(job).toContain(line);
 });
 
+it('every workflow names a fixed runner image', () => {
+  const ours = ['ci', 'gate', 'nightly'].map((name) => `.github/workflows/${name}.yml`);
+  for (const file of [...ours, 'docs/examples/sharded-gate.yaml'])
+    expect(read(file), file).not.toContain('-latest');
+});
+
 it('the hosted jobs run every stage of .ci/run', () => {
   const [, stages = ''] = /^stages=\((.+)\)$/m.exec(read('.ci/run')) ?? [];
   const lists = read('.github/workflows/ci.yml').matchAll(/(?:run: \.ci\/\S+|stages:) ([^$\n]+)/g);

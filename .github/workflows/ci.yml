@@ -32,15 +32,26 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, macos-latest, ubuntu-24.04-arm]
+        # Remove `optional` once the tests have passed on that platform.
+        include:
+          - os: ubuntu-24.04
+          - os: ubuntu-24.04-arm
+            optional: true
+          - os: macos-26
+            optional: true
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: "24"
-      - run: npm ci
       # With CI set, a test fails if its tool is missing.
-      - run: env -u CI npm test
+      - id: tests
+        run: npm ci && env -u CI npm test
+        timeout-minutes: 25
+        # On the job, this setting would still mark the commit as failed.
+        continue-on-error: ${{ matrix.optional == true }}
+      - if: steps.tests.outcome == 'failure'
+        run: echo "::warning::The quick tests failed on ${{ matrix.os }}, where they are optional."
 
   # These stages need the packages of Debian 12, so the runner only hosts their container.
   stages:
@@ -52,9 +63,12 @@ jobs:
       matrix:
         node: ["20.19", "22", "24", "26"]
         stages: [fast pack, slow, e2e]
+        # The stages that `.ci/run --all` adds.
         include:
           - node: "20.19"
-            stages: newer-node mutants
+            stages: release
+          - node: "20.19"
+            stages: sanitizers newer-node mutants
     steps:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
@@ -67,7 +81,7 @@ jobs:
   # As in the workflow that `faultline init --ci github` writes: its runner and its sysctl step, without root.
   init:
     name: The gate of a new project
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7

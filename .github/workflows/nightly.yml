@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [fast, slow, e2e]
+        stage: [fast, slow, e2e, release, sanitizers]
     steps:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
