@@ -39,7 +39,7 @@ select_stages() {
   for argument; do
     stage=${argument%%:*}
     if [[ " ${stages[*]} " != *" $stage "* ]]; then
-      echo "ci: unknown stage \"$stage\"; the stages are ${stages[*]}" >&2
+      echo "ci: unknown stage \"$stage\"; give --all alone, or some of ${stages[*]}" >&2
       exit 2
     fi
     if [ "$stage" = "$argument" ]; then is_whole[$stage]=yes; else files_of[$stage]+=" ${argument#*:}"; fi

@@ -84,7 +84,9 @@ describe('the stages of CI', () => {
 
   it('do not start if a name is unknown', async () => {
     const { exitCode, stderr, ran } = await run(['lint', 'lnit']);
-    expect(stderr).toBe('ci: unknown stage "lnit"; the stages are tools lint unit-tests stopped last rare');
+    expect(stderr).toBe(
+      'ci: unknown stage "lnit"; give --all alone, or some of tools lint unit-tests stopped last rare',
+    );
     expect([exitCode, ran]).toEqual([2, []]);
   });
 });

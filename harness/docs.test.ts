@@ -6,6 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { parseNodeOptions } from '../cluster/built-in/server/options.ts';
 import { commandNames } from './cli/commands.ts';
 import { parse } from './cli/parse.ts';
+import { needsLinux } from './core/needs-linux.fixture.ts';
 import { whyNoSyscallFault } from './core/syscall-faults.ts';
 import {
   applyDiff,
@@ -123,7 +124,8 @@ describe('the documents', () => {
     expect(missing).toEqual([]);
   });
 
-  it('say which fault is possible where', () => {
+  it('say which fault is possible where', (context) => {
+    needsLinux(context, 'the clock fault in local processes');
     const page = pages.find(({ path }) => path === 'docs/faults.md');
     const rows = [
       ...(page?.prose.matchAll(/^\| (`[a-z].+?) \| .+ \| (all|local|sim|docker)\b(.*) \|$/gm) ?? []),

@@ -5,6 +5,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { lacksCompose } from '../../docker/compose/compose.fixture.ts';
 import { workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
 import { runIn } from '../cli/end-to-end/tool-in-process.fixture.ts';
+import { whyNoSimulator } from '../environments/simulator/launch.ts';
 import {
   type Example,
   installForExamples,
@@ -29,6 +30,8 @@ beforeAll(async () => {
   const place = await workplace();
   project = place.path;
   bin = await installForExamples(project);
+  // A gate would compile it in the middle of a test.
+  await whyNoSimulator();
   return () => place[Symbol.asyncDispose]();
 }, installTimeoutMs);
 
@@ -40,6 +43,8 @@ it.for(titled(commands))('%s', async ([, example], { skip }) => {
     isDry ? { ...example, command: `${example.command} --dry-run` } : example,
   );
   expect(exitCode, `${stdout}\n${stderr}`).toBe(isDry ? exitCodes.valid : example.exitCode);
+  // An unpinned adapter only gets a warning for a field that is no longer accepted.
+  expect(stderr).not.toMatch(/field '\w+'.*is ignored/s);
 });
 
 it('the released examples have the types of the package', async () => {

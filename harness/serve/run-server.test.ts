@@ -1,6 +1,6 @@
 // Tests the pages of `faultline serve` over a real socket, beginning with invalid requests.
 
-import { mkdir, mkdtemp, readFile, rm, symlink, truncate, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, realpath, rm, symlink, truncate, writeFile } from 'node:fs/promises';
 import { request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,7 @@ let server: Server;
 let origin: string;
 
 beforeAll(async () => {
-  const place = await mkdtemp(join(tmpdir(), 'faultline-serve-'));
+  const place = await realpath(await mkdtemp(join(tmpdir(), 'faultline-serve-')));
   root = join(place, 'runs');
   await writeFile(join(place, 'secret'), 'not yours');
   await makeRun('register', '2026-01-01T000000-000Z', { conclusion: 'valid', seed: 1, fault: 'kill' });

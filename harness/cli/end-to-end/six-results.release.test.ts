@@ -11,7 +11,7 @@ const asTerminal = `if (process.argv[1]?.endsWith('main.js'))
 const test = { workload: 'register', environment: 'sim', nodes: 3, rate: 50, timeLimitMs: 10_000 };
 const config = {
   tests: { links: { ...test, nemesis: ['partition'] }, crashes: { ...test, nemesis: ['kill'] } },
-  fuzz: { seeds: '1' },
+  fuzz: { seeds: '1..2' },
 };
 
 it.each([

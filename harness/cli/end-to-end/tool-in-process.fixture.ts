@@ -17,31 +17,33 @@ export interface Printed {
 
 export interface CommandDirectory extends AsyncDisposable {
   readonly path: string;
-  /** Runs a command in this directory, after the previous one. */
+  /** Runs a command in this directory. */
   start(...argv: readonly string[]): Promise<Printed>;
 }
 
 export async function commandDirectory(): Promise<CommandDirectory> {
   const path = await mkdtemp(join(tmpdir(), 'faultline-'));
-  let previous: Promise<unknown> = Promise.resolve();
   return {
     path,
-    start: (...argv) => {
-      const printed = previous.then(() => runIn(path, argv));
-      previous = printed.catch(() => undefined);
-      return printed;
-    },
+    start: (...argv) => runIn(path, argv),
     [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }),
   };
 }
 
-/** Calls must not overlap. */
 export function runIn(directory: string, argv: readonly string[]): Promise<Printed> {
   return printedBy(directory, () => parse(argv));
 }
 
-/** Calls must not overlap. `command` resolves to its exit code. */
-export async function printedBy(directory: string, command: () => Promise<number>): Promise<Printed> {
+let previous: Promise<unknown> = Promise.resolve();
+
+/** `command` resolves to its exit code. Commands share the working directory and the output, so each waits for the previous one. */
+export function printedBy(directory: string, command: () => Promise<number>): Promise<Printed> {
+  const printed = previous.then(() => capture(directory, command));
+  previous = printed.catch(() => undefined);
+  return printed;
+}
+
+async function capture(directory: string, command: () => Promise<number>): Promise<Printed> {
   const printed = { stdout: '', stderr: '' };
   const into =
     (stream: keyof typeof printed): typeof process.stdout.write =>

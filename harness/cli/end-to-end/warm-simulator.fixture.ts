@@ -14,7 +14,7 @@ import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { type Printed, printedBy } from './tool-in-process.fixture.ts';
 
 export interface WarmWorkplace extends Workplace {
-  /** Does what `faultline test ARGUMENTS --env sim` does, and splits the arguments at spaces. Calls must not overlap. */
+  /** Does what `faultline test ARGUMENTS --env sim` does, and splits the arguments at spaces. */
   simulate(line: string): Promise<Printed>;
   /** Writes `adapter.mjs`. It may change between runs, but the modules that it imports are loaded only once. */
   writeAdapter(text: string): Promise<void>;

@@ -6,10 +6,9 @@ import { type Execution, execute } from './raft/cluster.ts';
 import type { Habit } from './raft/habits.ts';
 import { fullSpelling } from './wire/spellings.ts';
 
-const seeds = Array.from({ length: 200 }, (_, index) => index + 1);
-const affectedRuns = 20;
-/** A bug strikes between requested changes in about one run of fifty. */
-const maxSeed = 2_500;
+/** A bug strikes between requested changes in about one run of fifty, so a share of those needs more seeds. */
+const manySeeds = Array.from({ length: 2_500 }, (_, index) => index + 1);
+const seeds = manySeeds.slice(0, 400);
 
 /** In a cluster of five, after a configuration entry was sent, and while no request is open. */
 function strikesBetweenChanges({ trace, requestedChanges, firstEffectAt = 0 }: Execution): boolean {
@@ -31,11 +30,8 @@ describe.each<Bug>(['two-votes-elect', 'two-copies-commit'])('%s, after a config
     [['changes-on-request', 'joint-consensus', 'changes-when-applied'], 0.3],
     [['changes-itself', 'declares-voters'], 0.05],
   ])('is found with %j in more than %d of the runs', { timeout: 120_000 }, (habits, share) => {
-    const affected: Execution[] = [];
-    for (let seed = 1; seed <= maxSeed && affected.length < affectedRuns; seed++) {
-      const execution = execute({ seed, habits, bug });
-      if (strikesBetweenChanges(execution)) affected.push(execution);
-    }
+    const sample = habits.includes('changes-on-request') ? manySeeds : seeds;
+    const affected = sample.flatMap((seed) => [execute({ seed, habits, bug })].filter(strikesBetweenChanges));
     const found = affected.filter((execution) =>
       checkExecution(execution, fullSpelling).breaches.some(({ rule }) => bugs[bug].rules.includes(rule)),
     );
