@@ -1,5 +1,8 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Engine } from '../engine/engine.ts';
 import { inputsLabel } from '../engine/labels.ts';
 import { describeDocker } from '../engine.fixture.ts';
@@ -140,6 +143,14 @@ await describeDocker('an image on a real engine', (engine) => {
     expect(steps.filter((step) => step.includes('building'))).toEqual([]);
     const inspected = await engine.attempt('look', (docker) => docker.getImage(first.id).inspect());
     expect(inspected.Config.Labels[inputsLabel]).toBe(first.digestOfInputs);
+  }, 300_000);
+
+  it("is built on the user's Dockerfile", async () => {
+    const directory = await mkdtemp(join(tmpdir(), 'faultline-base-'));
+    onTestFinished(() => rm(directory, { recursive: true }));
+    const dockerfile = join(directory, 'Dockerfile');
+    await writeFile(dockerfile, `FROM ${base}\nRUN echo no store; exit 7\n`);
+    await expect(ensureImage(engine, { software: { dockerfile }, note, signal })).rejects.toThrow('no store');
   }, 300_000);
 
   it('has a user that owns its directories, and a working program', async () => {

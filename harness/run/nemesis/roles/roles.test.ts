@@ -5,6 +5,7 @@ import { Stream } from '../../../core/random.ts';
 import { injectionsOn } from '../fault-schedule.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
+import { trackReachedNodes } from './reached-roles.ts';
 import { acrossRoles } from './role-injections.ts';
 
 /** n1 and n2 are application servers, n3 to n5 a database with the leader n4, and n6 is a cache that no node uses. */
@@ -23,7 +24,7 @@ function shop(seed = 1) {
   const context = cluster.context({ system: { ...cluster.system(), roles }, stream: Stream.of(seed) });
   const inject = async (fault: string, f: string, value: Json) =>
     (await makeFault(fault, context).nemesis.invoke({ f, value }, never)).evidence;
-  return { cluster, roles, inject };
+  return { cluster, context, roles, inject };
 }
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
@@ -140,4 +141,8 @@ test("a recorded call of an adapter's fault uses the functions of the role that 
   await nemesis.invoke({ f: 'start-drain', value: ['n6'] }, never);
   await nemesis.restore();
   expect(calls).toEqual(['db n4', 'db n4', 'cache n6', 'cache n6']);
+});
+
+test('the workload reaches the roles that its own exchange traffic with, and no idle one', () => {
+  expect(trackReachedNodes(shop().context)?.()).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
 });
