@@ -29,7 +29,9 @@ it.skipIf(podman === undefined)(
         'docker/docker.contract.e2e.test.ts',
         'harness/cli/end-to-end/store-images.release.test.ts',
       ];
-      const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', ...tests];
+      // The simulator imitates Docker, whose default capabilities and host names are not Podman's.
+      const others = ['--testNamePattern', '^(?!.*a simulated container sees and may do the same)'];
+      const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', ...tests, ...others];
       const { exitCode, all } = await execa(
         engineScript('isolate.sh'),
         [engineScript('with-podman.sh'), podman ?? '', archive, ...vitest],
