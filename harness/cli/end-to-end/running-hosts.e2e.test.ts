@@ -71,7 +71,8 @@ describe.skipIf(!isPossible)('existing machines', () => {
 
   it('pods are checked under faults, and are rescheduled elsewhere', { timeout: 600_000 }, async () => {
     await using directory = await workplace();
-    const faults = await eachFaultOnce(directory.path, nodes, { partition: 'one', power: 'one' });
+    // The first of the two pods to return cannot reach the other yet, and must still take part in the partition.
+    const faults = await eachFaultOnce(directory.path, nodes, { power: ['db2', 'db3'], partition: 'one' });
     const pods = ['--env', 'kubernetes', '--selector', 'app=db', ...faults];
     const { stdout, stderr, exitCode } = await beside(
       'on-pods.sh',

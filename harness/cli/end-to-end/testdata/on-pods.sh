@@ -37,10 +37,11 @@ mount --bind "/run/lab/data/$1" /tmp
 cd /
 exec node /run/lab/store.mjs
 END
-# Its controller replaces a pod under another name and address.
+# Its controller replaces a pod under another name and address. The replacement of db3 is slow to appear.
 run_node() {
   run_pod "db$1" "db$1" "10.0.0.$1"
   for next in 1 2 3 4 5 6 7 8 9; do
+    [ -e /run/lab/ended ] || [ "$1" != 3 ] || sleep 8
     [ -e /run/lab/ended ] || run_pod "db$1" "db$1-$next" "10.0.0.$1$next"
   done
 }

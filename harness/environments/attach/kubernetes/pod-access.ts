@@ -36,6 +36,8 @@ export function podAccess(
   /** The present pod of each node. */
   const current = new Map(pods.map((pod) => [pod.name, pod]));
   const shells = new Map<NodeName, GuardedShell>();
+  /** The shells of pods that are gone or being deleted. Their replacements probe the links themselves. */
+  const departed = new WeakSet<GuardedShell>();
   const forwards = new Map<NodeName, { readonly from: number; readonly to: number; end: () => void }[]>();
   const reaper = startHelperReaper(run.mark, settings);
   const podOf = (node: NodeName) => found(current, node);
@@ -58,8 +60,9 @@ export function podAccess(
       if (shells.has(node)) current.set(node, await replacement(node));
       const pod = podOf(node);
       const shell = await openHelper(pod, run, settings, events, shells.has(node) ? signal : interrupted);
-      shells.set(node, shell);
+      void shell.ended.then(() => departed.add(shell));
       await answerProbes(shell, shell.facts.server);
+      shells.set(node, shell);
       if (pod.name !== before.name) note(`${node} is now the pod ${pod.name}`);
       for (const forward of forwards.get(node) ?? []) {
         forward.end();
@@ -68,15 +71,16 @@ export function podAccess(
       return shell;
     },
     async prepareProbes(node) {
-      const others = [...current.keys()].filter((name) => name !== node);
+      const others = [...shells].filter(([name, shell]) => name !== node && !departed.has(shell));
       const greetings = await Promise.all(
-        others.map((to) => greetFrom(found(shells, node), found(shells, to).facts.server, greetingTimeoutMs)),
+        others.map(([, { facts }]) => greetFrom(found(shells, node), facts.server, greetingTimeoutMs)),
       );
-      const failed = greetings.findIndex(({ outcome }) => outcome !== 'answered');
-      if (failed === -1) return undefined;
-      const to = others[failed] ?? '';
-      const { port } = found(shells, to).facts.server;
-      return `cannot probe its links: it cannot reach port ${port} on ${to}; your NetworkPolicy must allow that`;
+      const failed = others.find(
+        ([, shell], i) => greetings[i]?.outcome !== 'answered' && !departed.has(shell),
+      );
+      if (failed === undefined) return undefined;
+      const [to, { facts }] = failed;
+      return `cannot probe its links: it cannot reach port ${facts.server.port} on ${to}; your NetworkPolicy must allow that`;
     },
     greet: ({ from, to }: Link, timeoutMs) =>
       greetFrom(found(shells, from), found(shells, to).facts.server, timeoutMs),
@@ -87,10 +91,11 @@ export function podAccess(
       return { host: '127.0.0.1', port: from };
     },
     async stop(node) {
-      const { ended } = found(shells, node);
+      const shell = found(shells, node);
+      departed.add(shell);
       await kubectl(settings, 'delete', 'pod', podOf(node).name, '--grace-period=1');
       // From then on, the node is the next pod.
-      await ended;
+      await shell.ended;
     },
     async [Symbol.asyncDispose]() {
       for (const { end } of [...forwards.values()].flat()) end();
