@@ -12,7 +12,7 @@ it.skipIf(!canRun)('stores that compute for a second repeat their runs', { timeo
   const problems = await repeatRuns({
     languages: ['node', 'python', 'go', 'c'],
     modes: ['computes'],
-    runs: 2,
+    runs: 4,
     inContainer: false,
     onRun: (store) => compared.push(store),
   });
