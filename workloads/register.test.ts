@@ -6,6 +6,7 @@ import { type Json, sameValue } from '../checkers/json.ts';
 import { linearizable } from '../checkers/linearizability/linearizable.ts';
 import { casRegister } from '../checkers/objects/register/cas-register-model.ts';
 import { isWriteOnceKey } from '../checkers/objects/register/write-once-keys.ts';
+import { isQuick } from '../checkers/sample-size.fixture.ts';
 import { Stream } from '../harness/core/random.ts';
 import { pipe } from '../harness/run/generator/generator.ts';
 import { informed } from '../harness/run/generator/order.ts';
@@ -121,7 +122,7 @@ describe('the register workload', () => {
     expect(calls(1)).not.toEqual(calls(2));
   });
 
-  it('accepts a correct store and rejects one with stale reads', async () => {
+  it.skipIf(isQuick)('accepts a correct store and rejects one with stale reads', async () => {
     const checker = linearizable({ model: casRegister() });
     expect(registerWorkload(size()).checker).toEqual({ checker: 'linearizable', model: 'cas-register' });
     const good = await checker.check(History.of(run(size())), budget({ timeMs: 20_000 }));
@@ -138,7 +139,7 @@ describe('the register workload', () => {
         .validity;
     const isOld = (op: Op) => op.key === 'k5' && op.index > 1000;
 
-    it('shows a store that loses an old key, which is not seen otherwise', async () => {
+    it.skipIf(isQuick)('shows a store that loses an old key, which is not seen otherwise', async () => {
       const forgetful = () => {
         const correct = store();
         return (op: Op, turn: number): Reply =>

@@ -2,31 +2,35 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { isQuick } from '../../../checkers/sample-size.fixture.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { runTest } from '../../run/run-test.ts';
 import { planTest } from '../plan-test.ts';
 import { requireLevel } from './require-level.ts';
 
-it('checks the workload by the guarantee, also when its run directory is read again', async () => {
-  const out = await mkdtemp(join(tmpdir(), 'faultline-level-'));
-  try {
-    const plan = planTest({
-      workload: 'set',
-      consistency: 'causal',
-      environment: 'sim',
-      nemesis: ['none'],
-      timeLimitMs: 1000,
-      seed: 1,
-      out,
-    });
-    const { run, directory } = await runTest(plan);
-    const { plan: saved } = await readSavedRun(directory.path ?? '');
-    expect(run.verdict.sentence).toContain('provides causal consistency');
-    expect(saved.checker).toEqual({ checker: 'consistency', model: 'set', level: 'causal' });
-  } finally {
-    await rm(out, { recursive: true });
-  }
-});
+it.skipIf(isQuick)(
+  'checks the workload by the guarantee, also when its run directory is read again',
+  async () => {
+    const out = await mkdtemp(join(tmpdir(), 'faultline-level-'));
+    try {
+      const plan = planTest({
+        workload: 'set',
+        consistency: 'causal',
+        environment: 'sim',
+        nemesis: ['none'],
+        timeLimitMs: 1000,
+        seed: 1,
+        out,
+      });
+      const { run, directory } = await runTest(plan);
+      const { plan: saved } = await readSavedRun(directory.path ?? '');
+      expect(run.verdict.sentence).toContain('provides causal consistency');
+      expect(saved.checker).toEqual({ checker: 'consistency', model: 'set', level: 'causal' });
+    } finally {
+      await rm(out, { recursive: true });
+    }
+  },
+);
 
 it.each([
   [
