@@ -1,6 +1,7 @@
 // Every example in the help is accepted, and the examples that describe tests can be planned.
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { isQuick } from '../../../checkers/sample-size.fixture.ts';
 import { fuzzOptionsFromFlags } from '../../campaigns/fuzz/fuzz-options.ts';
 import { fuzzPlan } from '../../campaigns/fuzz/fuzz-plan.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
@@ -87,9 +88,10 @@ const planners: Readonly<Record<string, (argv: readonly string[]) => unknown>> =
 
 const examples = [...firstExamples, ...Object.values(helpPages).flatMap((page) => page.examples)];
 
-it.each([...new Set(examples.map(([, command]) => command))])('example: %s', async (line) => {
+it.for([...new Set(examples.map(([, command]) => command))])('example: %s', async (line, { skip }) => {
   const [, name = '', ...argv] = line.replace('./', `${project.path}/`).split(' ');
   const command = commands.find((each) => each.name === name) as Command;
   expect(() => parseArgs(command, argv)).not.toThrow();
+  skip(isQuick && name === 'gate', 'planning a gate may compile the simulator');
   await planners[name]?.(argv);
 });

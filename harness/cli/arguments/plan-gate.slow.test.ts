@@ -1,7 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { isQuick } from '../../../checkers/sample-size.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { commandDirectory } from '../end-to-end/tool-in-process.fixture.ts';
 
@@ -53,8 +52,7 @@ it.each(['throw new Error("must not run");', 'export default new Map();'])(
   },
 );
 
-// The gate looks for the simulator first, and compiles it if it is missing.
-it.skipIf(isQuick).each(['export default { start() {} };', 'export default {'])(
+it.each(['export default { start() {} };', 'export default {'])(
   'a gate rejects the broken adapter "%s"',
   async (text) => {
     expect((await dryRun('--env sim', text)).exitCode).toBe(exitCodes.usage);
