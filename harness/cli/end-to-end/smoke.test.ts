@@ -20,7 +20,7 @@ describe.concurrent('the command line', { timeout: 300_000 }, () => {
       'test',
       'register',
       '--rate',
-      '20',
+      '50',
       '--seed',
       '11',
       ...faults,
