@@ -7,6 +7,7 @@ import type { Json } from './json.ts';
 import type { Algorithm } from './linearizability/algorithm.ts';
 import type { Explanation, ExplanationInput } from './linearizability/explain/explanation.ts';
 import type { Partition } from './linearizability/partition.ts';
+import type { Subhistory } from './linearizability/subhistory.ts';
 import type { Done, Model } from './model.ts';
 
 /** The kind of an object: a queue, a set, a lock. Each directory below `objects/` defines one. */
@@ -22,6 +23,11 @@ export interface ObjectType {
    * Fast algorithms, tried in this order before the general search. Each checks whether it applies to the operations.
    */
   readonly monitors?: readonly Algorithm[];
+  /**
+   * The same rows with fewer different states and calls, for the general search. They must have the same legal orders.
+   * @internal
+   */
+  readonly simplify?: (operations: readonly Operation[]) => Subhistory<unknown>;
   /** Explains a counterexample in terms of this object; undefined if it matches no known violation pattern. */
   readonly explain?: <State>(input: ExplanationInput<State>) => Explanation | undefined;
   /** Sets of operation ids. Removing any one of these sets keeps a linearizable history linearizable. */

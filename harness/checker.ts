@@ -33,7 +33,6 @@ export type { ObjectType } from '../checkers/object-type.ts';
 export { counter, counterType } from '../checkers/objects/counter/counter-model.ts';
 export { list, listType } from '../checkers/objects/list/list-model.ts';
 export { fencedLock, fencedLockType, mutex, mutexType } from '../checkers/objects/lock/lock-model.ts';
-export { kvAppend } from '../checkers/objects/map/kv-append-model.ts';
 export { map as mapModel, mapType } from '../checkers/objects/map/map-model.ts';
 export { queue, queueType } from '../checkers/objects/queue/queue-model.ts';
 export { casRegister, strictCasRegister } from '../checkers/objects/register/cas-register-model.ts';
@@ -45,6 +44,7 @@ export {
 } from '../checkers/objects/register/versioned-register-model.ts';
 export { set, setType } from '../checkers/objects/set/set-model.ts';
 export { stack, stackType } from '../checkers/objects/stack/stack-model.ts';
+export { kvAppend } from '../checkers/objects/strings/kv-append-model.ts';
 export { assertLinearizable } from './campaigns/gate/assert-linearizable.ts';
 
 /** Reads a history in any format that `faultline check` accepts. Throws a HistoryFileError that names the file and the line. */

@@ -13,6 +13,7 @@ import { everyOrder, hasSomeOrder } from '../linearizability/testing/brute-force
 import { historyOf } from '../linearizability/testing/history-script.fixture.ts';
 import { Dice, randomModelHistory } from '../linearizability/testing/random-model-history.fixture.ts';
 import { simulatedObjects } from '../linearizability/testing/simulated-objects.fixture.ts';
+import { depthFirstAlone } from '../linearizability/testing/single-searches.fixture.ts';
 import { failure, smallHistory, withoutMoves } from '../linearizability/testing/small-histories.fixture.ts';
 import { findOrderError } from '../linearizability/verify.ts';
 import type { Model } from '../model.ts';
@@ -102,7 +103,7 @@ describe(`compared with every order, seeds from ${firstSeed}`, { timeout: 3_600_
     for (const { seed, model, operations } of cases(2_500, 300)) {
       for (const one of model.move === undefined ? [model] : [model, withoutMoves(model)]) {
         const subhistory = subhistoryOf(one, operations);
-        for (const algorithm of algorithmsFor(subhistory.model)) {
+        for (const algorithm of [...algorithmsFor(subhistory.model), depthFirstAlone]) {
           const error = algorithm.applies(subhistory) ? decisionError(subhistory, algorithm) : undefined;
           if (error !== undefined)
             throw failure(seed, `${algorithm.name}, ${model.name}: ${error}`, operations);

@@ -9,7 +9,7 @@ import type { Model } from '../model.ts';
 import { currentName } from '../released/algorithm-names.ts';
 import { algorithmNames } from './check-subhistory.ts';
 import { withoutNilReads } from './explain/nil-reads.ts';
-import { checkInThisThread, KeyQueue, keysBudget, type Verdict } from './key-queue.ts';
+import { checkInThisThread, KeyQueue, type Verdict } from './key-queue.ts';
 import { type Partition, partition } from './partition.ts';
 import { summarize } from './summary.ts';
 import { fitsInThread, threadsFor } from './threads/thread-pool.ts';
@@ -126,7 +126,7 @@ async function checkKeys<State>(
   if ('refusal' in partitioned) return partitioned;
   // Smallest first, so that a key that exhausts the budget leaves as few other keys undecided as possible.
   const subhistories = [...partitioned.subhistories].sort((a, b) => a.size - b.size);
-  const queue = new KeyQueue(subhistories, keysBudget(budget, partitioned.operations), algorithm);
+  const queue = new KeyQueue(subhistories, budget, algorithm);
   const maxThreads = threadsFor(allowed ?? budget.maxThreads, budget.memoryBytes);
   await checkInThisThread(
     queue,
@@ -135,6 +135,8 @@ async function checkKeys<State>(
   );
   const threads = Math.min(maxThreads, queue.left);
   if (threads > 0) await (await import('./threads/check-in-threads.ts')).checkInThreads(queue, threads);
+  // The threads stop at the first violation.
+  if (queue.left > 0) await checkInThisThread(queue, false, guard);
   const { operations, succeeded } = partitioned;
   return { operations, succeeded, verdicts: queue.verdicts, threads };
 }

@@ -1,5 +1,6 @@
-// The queue of undecided keys, and the verdicts so far. A key that needs more effort is deferred until all others have been
-// tried.
+// The queue of undecided keys, and the verdicts so far. Keys take turns: one that needs more effort waits until all others have had
+// theirs. The first violation decides the verdict, so the other keys then share a small allowance. Effort is counted in
+// configurations, so that the keys which stay undecided do not depend on the speed of the machine.
 
 import { setImmediate } from 'node:timers/promises';
 import type { Budget } from '../checker.ts';
@@ -9,17 +10,21 @@ import { generalSearch } from './search/general-search.ts';
 import type { Subhistory } from './subhistory.ts';
 import type { KeyVerdict } from './summary.ts';
 
-/**
- * The configuration limit for a key's first attempt is a constant plus an amount per operation. Each later
- * attempt multiplies it.
- */
+/** The configuration limit for a key's first turn. It is enough for a key that needs no search, however long it is. */
+const FIRST_EFFORT = 5_000;
+/** The limit for its second turn is a constant plus an amount per operation. Each later turn multiplies it. */
 const BASE_EFFORT = 50_000;
 const EFFORT_PER_OPERATION = 100;
 const EFFORT_GROWTH = 16;
+/** The configurations that all other keys may search after the first violation: a constant plus an amount per operation. */
+const BASE_ALLOWANCE = 300_000;
+const ALLOWANCE_PER_OPERATION = 10;
+
+const cutShortText = 'not searched further after the first violation';
 
 export type Verdict<State> = KeyVerdict & { readonly subhistory: Subhistory<State> };
 
-/** A key without a verdict, the configuration limit for its next attempt, and its cost so far. */
+/** A key without a verdict, the configuration limit for its next turn, and its cost so far. */
 export interface PendingKey<State> {
   readonly subhistory: Subhistory<State>;
   readonly effort: number;
@@ -29,17 +34,21 @@ export interface PendingKey<State> {
 
 export class KeyQueue<State> {
   readonly verdicts: Verdict<State>[] = [];
-  readonly budget: KeysBudget;
+  readonly budget: Budget;
   readonly algorithm: string | undefined;
   readonly #pending: PendingKey<State>[];
   /** The index of the next key. Shifting the array instead would take linear time. */
   #next = 0;
+  #undecidedOperations = 0;
+  /** The configurations that may still be searched; Infinity until a key is invalid. */
+  #allowance = Infinity;
 
-  constructor(subhistories: readonly Subhistory<State>[], budget: KeysBudget, algorithm: string | undefined) {
+  constructor(subhistories: readonly Subhistory<State>[], budget: Budget, algorithm: string | undefined) {
     this.budget = budget;
     this.algorithm = algorithm;
     this.#pending = subhistories.map((subhistory) => {
-      const effort = BASE_EFFORT + EFFORT_PER_OPERATION * subhistory.size;
+      this.#undecidedOperations += subhistory.size;
+      const effort = subhistories.length === 1 ? secondEffort(subhistory) : FIRST_EFFORT;
       return { subhistory, effort, ms: 0, configurations: 0 };
     });
   }
@@ -48,28 +57,60 @@ export class KeyQueue<State> {
     return this.#pending.length - this.#next;
   }
 
+  get hasViolation(): boolean {
+    return this.#allowance < Infinity;
+  }
+
+  /** Whether the next key has had two turns. */
+  get isNextHard(): boolean {
+    const next = this.#pending[this.#next];
+    return next !== undefined && next.effort > secondEffort(next.subhistory);
+  }
+
   next(): PendingKey<State> | undefined {
-    return this.left === 0 ? undefined : this.#pending[this.#next++];
+    const pending = this.left === 0 ? undefined : this.#pending[this.#next++];
+    if (pending === undefined || pending.effort <= Math.max(FIRST_EFFORT, this.#allowance)) return pending;
+    return { ...pending, effort: Math.max(0, this.#allowance) };
+  }
+
+  /** Takes back a key whose turn was broken off. */
+  putBack(pending: PendingKey<State>): void {
+    this.#pending.push(pending);
   }
 
   /** Records the verdict, or defers the key. */
-  record({ subhistory, effort, ...before }: PendingKey<State>, keyResult: SubhistoryResult): void {
+  record(pending: PendingKey<State>, keyResult: SubhistoryResult): void {
+    const { subhistory } = pending;
     const { decision, algorithm, bytes } = keyResult;
-    const ms = before.ms + keyResult.ms;
-    const configurations = before.configurations + keyResult.configurations;
+    const ms = pending.ms + keyResult.ms;
+    const configurations = pending.configurations + keyResult.configurations;
+    this.#allowance -= keyResult.configurations;
     let { why } = keyResult;
     if (decision.validity === 'unknown' && decision.cause === 'limit' && why === undefined) {
-      // Only the search can use more effort.
-      if (this.algorithm === undefined || this.algorithm === generalSearch.name) {
-        this.#pending.push({ subhistory, effort: effort * EFFORT_GROWTH, ms, configurations });
+      why = this.#whyNoFurtherTurn();
+      if (why === undefined) {
+        const effort =
+          pending.effort === FIRST_EFFORT ? secondEffort(subhistory) : pending.effort * EFFORT_GROWTH;
+        this.#pending.push({ subhistory, effort, ms, configurations });
         return;
       }
-      why = `${this.algorithm} alone cannot decide`;
     }
-    const verdict = { subhistory, decision, algorithm, bytes, ms, configurations, why };
-    this.verdicts.push(verdict);
-    this.budget.recordVerdict(verdict);
+    this.verdicts.push({ subhistory, decision, algorithm, bytes, ms, configurations, why });
+    this.#undecidedOperations -= subhistory.size;
+    if (decision.validity === 'invalid' && !this.hasViolation)
+      this.#allowance = BASE_ALLOWANCE + ALLOWANCE_PER_OPERATION * this.#undecidedOperations;
   }
+
+  #whyNoFurtherTurn(): string | undefined {
+    // Only the search can use more effort.
+    if (this.algorithm !== undefined && this.algorithm !== generalSearch.name)
+      return `${this.algorithm} alone cannot decide`;
+    return this.#allowance > 0 ? undefined : cutShortText;
+  }
+}
+
+function secondEffort({ size }: Subhistory<unknown>): number {
+  return BASE_EFFORT + EFFORT_PER_OPERATION * size;
 }
 
 /**
@@ -82,15 +123,15 @@ const YIELD_INTERVAL_MS = 10;
 
 /**
  * Checks the keys in the calling thread, and yields to the event loop between them. With `hasWorkers`, it
- * leaves the rest to worker threads after one attempt per key, or earlier if that takes long.
+ * leaves the rest to worker threads after two turns per key, or earlier if that takes long.
  */
 export async function checkInThisThread<State>(
   queue: KeyQueue<State>,
   hasWorkers: boolean,
   guard: ModelGuard = (work) => work(),
 ): Promise<void> {
-  const { budget, algorithm, left: keys } = queue;
-  let [tried, configurations] = [0, 0];
+  const { budget, algorithm } = queue;
+  let configurations = 0;
   let current: PendingKey<State> | undefined;
   for (;;) {
     const isDone = guard(checkSomeKeys);
@@ -101,10 +142,10 @@ export async function checkInThisThread<State>(
 
   /** A yield costs more than checking a small key, so this checks several. */
   function checkSomeKeys(): boolean {
-    for (let ms = 0; ms < YIELD_INTERVAL_MS; tried++) {
-      const shouldHandOff = tried >= keys || configurations > MAX_LOCAL_CONFIGURATIONS;
-      // Without time left, starting a thread is not worth it.
-      if (hasWorkers && shouldHandOff && budget.giveUp(0) !== 'time') return true;
+    for (let ms = 0; ms < YIELD_INTERVAL_MS; ) {
+      const shouldHandOff = queue.isNextHard || configurations > MAX_LOCAL_CONFIGURATIONS;
+      // After a violation or without time left, starting a thread is not worth it.
+      if (hasWorkers && shouldHandOff && !queue.hasViolation && budget.giveUp(0) !== 'time') return true;
       current = queue.next();
       if (current === undefined) return true;
       const keyResult = checkSubhistory(current.subhistory, {
@@ -129,36 +170,3 @@ const stuckResult: SubhistoryResult = {
   ms: 0,
   why: stuckModelText,
 };
-
-/** The fraction of the remaining time that the other keys get after the first violation. */
-const TIME_FRACTION_AFTER_VIOLATION = 1 / 20;
-/** Added for each undecided operation, so that all easy keys are still checked. */
-const EXTRA_MS_PER_OPERATION = 0.05;
-/** Caps the time for the other keys. The rest is reserved for the explanation. */
-const MAX_TIME_FRACTION = 1 / 2;
-
-/** The budget that all keys of a check share. */
-export interface KeysBudget extends Budget {
-  /** One violation decides the verdict, so after it the other keys only get a small share of the remaining time. */
-  recordVerdict(verdict: Pick<KeyVerdict, 'subhistory' | 'decision'>): void;
-}
-
-export function keysBudget(parent: Budget, operations: number): KeysBudget {
-  let undecided = operations;
-  let deadline = Infinity;
-  return {
-    ...(parent.memoryBytes === undefined ? {} : { memoryBytes: parent.memoryBytes }),
-    giveUp: (bytes) => parent.giveUp(bytes) ?? (performance.now() > deadline ? 'time' : undefined),
-    recordVerdict({ subhistory, decision }) {
-      undecided -= subhistory.size;
-      if (decision.validity !== 'invalid' || deadline !== Infinity) return;
-      const left = parent.timeLeftMs?.() ?? Infinity;
-      deadline =
-        performance.now() +
-        Math.min(
-          left * MAX_TIME_FRACTION,
-          left * TIME_FRACTION_AFTER_VIOLATION + undecided * EXTRA_MS_PER_OPERATION,
-        );
-    },
-  };
-}

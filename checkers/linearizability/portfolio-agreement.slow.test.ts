@@ -9,6 +9,7 @@ import { algorithmsFor } from './portfolio.ts';
 import { subhistoryOf } from './subhistory.ts';
 import { Dice, randomModelHistory } from './testing/random-model-history.fixture.ts';
 import { simulatedObjects } from './testing/simulated-objects.fixture.ts';
+import { depthFirstAlone, layeredAlone } from './testing/single-searches.fixture.ts';
 import { failure, withoutMoves } from './testing/small-histories.fixture.ts';
 import { findOrderError } from './verify.ts';
 
@@ -24,7 +25,7 @@ function verdictsOn(model: Model<unknown>, operations: readonly Operation[]): Ma
   const verdicts = new Map<string, Verdict>();
   for (const one of model.move === undefined ? [model] : [model, withoutMoves(model)]) {
     const subhistory = subhistoryOf(one, operations);
-    for (const algorithm of algorithmsFor(subhistory.model)) {
+    for (const algorithm of [...algorithmsFor(subhistory.model), depthFirstAlone, layeredAlone]) {
       if (!algorithm.applies(subhistory)) continue;
       const decision = algorithm.decide(subhistory, limits);
       if (decision.validity === 'unknown') continue;
@@ -58,10 +59,7 @@ describe.each(models)('on long histories of a $name', ({ name, make }) => {
       if (verdicts.size > 1) compared++;
       if (kinds.has('invalid')) invalid++;
     }
-    // Other objects have a fast algorithm only for special histories.
-    if (['register', 'cas-register', 'queue', 'stack'].includes(name)) {
-      expect(compared).toBeGreaterThan(histories / 4);
-    }
+    expect(compared).toBeGreaterThan(histories / 4);
     expect(invalid).toBeGreaterThan(histories / 20);
   });
 });

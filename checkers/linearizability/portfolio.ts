@@ -2,6 +2,7 @@
 
 import type { Model } from '../model.ts';
 import type { Algorithm, KeyDecision, Limits, Undecided } from './algorithm.ts';
+import { guidedSearch } from './guided-search.ts';
 import { generalSearch } from './search/general-search.ts';
 import { type Subhistory, subhistoryOf } from './subhistory.ts';
 import { uniqueWrites } from './unique-writes.ts';
@@ -27,7 +28,7 @@ const alternatives: Algorithm = {
 };
 
 export function algorithmsFor({ type }: Pick<Model<unknown>, 'type'>): readonly Algorithm[] {
-  return [alternatives, uniqueWrites, ...(type?.monitors ?? []), generalSearch];
+  return [alternatives, uniqueWrites, ...(type?.monitors ?? []), guidedSearch, generalSearch];
 }
 
 /**

@@ -64,10 +64,10 @@ function sentence(validity: Validity, checked: Checked): string {
         : 'nothing to check: no call returned a result';
     case 'invalid': {
       const [first] = counterexamples;
-      const open = verdicts.filter(({ decision }) => decision.validity === 'unknown').length;
+      const open = verdicts.filter(({ decision }) => decision.validity === 'unknown');
       const more = [
         ...(invalid.length > 1 ? [`${plural(invalid.length - 1, 'more key')} with violations`] : []),
-        ...(open > 0 ? [`${plural(open, 'key')} undecided`] : []),
+        ...(open.length > 0 ? [`${describeKeys(open) ?? plural(open.length, 'part')} undecided`] : []),
       ];
       const others = more.length === 0 ? '' : ` (and ${list(more)})`;
       return `${first?.sentence ?? 'not linearizable'}${others}`;

@@ -79,7 +79,7 @@ function columnsFor(states: number, rows: number): typeof cachedColumns {
 }
 
 /** Operations that complete at `until` or later count as crashed. If there is no legal order, returns the position of an operation in the violation. */
-function orderUntil(moves: Moves, until: number): Int32Array | number {
+export function orderUntil(moves: Moves, until: number): Int32Array | number {
   const { states, needs, leaves, invoked, completed } = moves;
   const columns = columnsFor(states, needs.length);
   const { writer, firstEnd, lastStart, reads, nextRead, next, isActive, first, last } = columns;

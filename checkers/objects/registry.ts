@@ -7,7 +7,6 @@ import type { Model } from '../model.ts';
 import { counter } from './counter/counter-model.ts';
 import { list } from './list/list-model.ts';
 import { fencedLock, mutex } from './lock/lock-model.ts';
-import { kvAppend } from './map/kv-append-model.ts';
 import { map } from './map/map-model.ts';
 import { queue } from './queue/queue-model.ts';
 import { casRegister, strictCasRegister } from './register/cas-register-model.ts';
@@ -16,6 +15,7 @@ import { revisionRegister } from './register/revision-register-model.ts';
 import { versionedRegister } from './register/versioned-register-model.ts';
 import { set } from './set/set-model.ts';
 import { stack } from './stack/stack-model.ts';
+import { kvAppend } from './strings/kv-append-model.ts';
 
 export interface ModelEntry {
   readonly name: string;

@@ -1,8 +1,8 @@
 // The longest orders of small and large counterexamples.
 
 import { describe, expect, it } from 'vitest';
-import { kvAppend } from '../../objects/map/kv-append-model.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
+import { kvAppend } from '../../objects/strings/kv-append-model.ts';
 import { scripted } from '../testing/history-script.fixture.ts';
 import { longestOrders } from './longest-orders.ts';
 

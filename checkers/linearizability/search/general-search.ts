@@ -8,6 +8,7 @@ import { fromEachState } from '../any-state.ts';
 import { prefix, suffix } from '../shrink/subhistories.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { search } from './layered-search.ts';
+import { searchInTurns } from './take-turns.ts';
 import { timelineOf } from './timeline.ts';
 
 /** The number of configurations kept in each layer. */
@@ -21,12 +22,13 @@ const CONFIGURATIONS_PER_WINDOW = 100_000;
 
 export const generalSearch: Algorithm = { name: 'search', applies: () => true, decide };
 
-function decide<State>(subhistory: Subhistory<State>, limits: Limits): Decision {
-  const { model } = subhistory;
+function decide<State>(recorded: Subhistory<State>, limits: Limits): Decision {
+  const subhistory = recorded.model.type?.simplify?.(recorded.operations()) ?? recorded;
+  const model: Model<unknown> = subhistory.model;
   const timeline = timelineOf(subhistory);
   const completionAt = (event: number): number =>
     subhistory.operation((timeline.events[event] as number) >> 1).completedAt;
-  const decision = search(model, timeline, {
+  const decision = searchInTurns(model, timeline, {
     ...limits,
     width: INITIAL_BEAM_WIDTH,
     isHopeless: (event) =>

@@ -16,7 +16,7 @@ import { OpenOperations } from './open-operations.ts';
 import { CHANGE, type Kind, OBSERVER, OVERWRITE, type Timeline } from './timeline.ts';
 import { Transitions } from './transitions.ts';
 
-interface SearchOptions extends Limits {
+export interface SearchOptions extends Limits {
   /**
    * Allows each crashed operation to be used any number of times. This relaxation can prove that no order exists, but an
    * order that it finds may be illegal.
@@ -29,6 +29,8 @@ interface SearchOptions extends Limits {
    * event.
    */
   readonly isHopeless?: (event: number) => boolean;
+  /** Called after every few thousand steps, with the current event. A search that is stopped has reached its `limit`. */
+  readonly onPause?: (event: number) => 'continue' | 'stop';
 }
 
 /** Each backtrack multiplies the beam width and the backtracking distance by this factor. */
@@ -57,14 +59,10 @@ interface Checkpoint {
 /** In an invalid decision, `reached` is the event of the completion that no configuration survived. */
 export function search<State>(model: Model<State>, timeline: Timeline, options: SearchOptions): Decision {
   const effort = new Effort(options.budget, options.configurations ?? Infinity);
-  try {
+  return effort.decide(() => {
     effort.allocate(timeline.start.length * BYTES_PER_ROW);
     return new LayeredSearch(model, timeline, options, effort).run();
-  } catch (error) {
-    if (!(error instanceof SearchAborted)) throw error;
-    const { bytes, configurations } = effort;
-    return { validity: 'unknown', cause: error.reason, bytes, configurations };
-  }
+  });
 }
 
 class LayeredSearch<State> {
@@ -96,7 +94,11 @@ class LayeredSearch<State> {
   run(): Decision {
     const { events, kind, word, bit } = this.#timeline;
     let expansions = 0;
-    for (let at = 0; at < events.length; at++) {
+    let at = 0;
+    this.#effort.onPoll = () => {
+      if (this.#options.onPause?.(at) === 'stop') throw new SearchAborted('limit');
+    };
+    for (; at < events.length; at++) {
       const event = events[at] as number;
       const row = event >> 1;
       if ((event & 1) === 0) {

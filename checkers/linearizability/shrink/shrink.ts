@@ -33,6 +33,8 @@ export interface Shrunk {
 const MAX_CONFIGURATIONS = 200_000;
 /** A larger counterexample is explained by the reasons that refute the culprit's answer, if there are any. */
 const MAX_READABLE_OPERATIONS = 8;
+/** Limits each search for such reasons. A model that needs more has too many states for a few reasons to cover them. */
+const REFUSAL_CONFIGURATIONS_PER_OPERATION = 50;
 /** The time spent on shrinking before searching for refuting reasons. */
 const SHRINK_TIMEOUT_MS = 2000;
 /** The operations of a larger counterexample are not shown. */
@@ -78,7 +80,8 @@ export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, 
   const timedLimits = { ...limits, budget: withDeadline(SHRINK_TIMEOUT_MS, budget) };
   const minimized = minimize(model, known, { operations, culprit }, timedLimits);
   if (minimized.operations.length <= MAX_READABLE_OPERATIONS) return minimized;
-  const refusals = refusalsOf(model, known, culprit, limits);
+  const configurations = REFUSAL_CONFIGURATIONS_PER_OPERATION * known.length + 2 * decision.configurations;
+  const refusals = refusalsOf(model, known, culprit, { budget, configurations });
   if (refusals === undefined && minimized.operations.length <= MAX_LISTED_OPERATIONS) return minimized;
   return { ...minimized, refusals: refusals ?? [] };
 }

@@ -19,7 +19,7 @@ interface Thread {
 
 /**
  * If a thread dies, its key gets the verdict unknown with the reason, and a new thread continues with the rest. Rejects
- * with any error thrown by a model or an algorithm.
+ * with any error thrown by a model or an algorithm. The first violation stops all threads, and their keys stay in the queue.
  */
 export async function checkInThreads<State>(queue: KeyQueue<State>, threads: number): Promise<void> {
   const { budget, algorithm } = queue;
@@ -32,7 +32,8 @@ export async function checkInThreads<State>(queue: KeyQueue<State>, threads: num
   const checkKeys = async (): Promise<void> => {
     let thread: Thread | undefined;
     try {
-      for (let pending = queue.next(); pending !== undefined; pending = queue.next()) {
+      while (queue.left > 0 && !queue.hasViolation) {
+        const pending = queue.next() as PendingKey<State>;
         if (cause !== undefined) {
           queue.record(pending, undecidedResult(cause));
           continue;
@@ -46,7 +47,9 @@ export async function checkInThreads<State>(queue: KeyQueue<State>, threads: num
         const answer = await Promise.race([answered, death, stopped]);
         if (answer !== undefined && 'thrown' in answer) throw answer.thrown;
         if (answer?.isLast === true) thread = undefined;
-        queue.record(pending, answer?.keyResult ?? undecidedResult(cause ?? 'interrupted'));
+        if (answer === undefined && cause === undefined) queue.putBack(pending);
+        else queue.record(pending, answer?.keyResult ?? undecidedResult(cause ?? 'interrupted'));
+        if (queue.hasViolation) stop();
       }
     } finally {
       void thread?.worker.terminate();

@@ -1,12 +1,15 @@
 // The model of a string store: `put` overwrites the string of a key, `append` extends it, and `get` reads it.
 // Initially every string is empty.
 
-import type { Call, Result } from '../../history/operation.ts';
+import type { Call, Operation, Result } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { type Found, untilTold } from '../../linearizability/any-state.ts';
+import { type Subhistory, subhistoryOf } from '../../linearizability/subhistory.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
-import { withType } from '../../object-type.ts';
+import { type ObjectType, withType } from '../../object-type.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
+import { readableStrings, withoutUnreadValues } from './readable-strings.ts';
+import { uniqueAppends } from './unique-appends.ts';
 
 const name = 'kv-append';
 
@@ -29,9 +32,24 @@ export function kvAppend(initial: Json = ''): Model<string> {
     ),
   };
   return withType(
-    { ...model, fromAnyState: () => untilTold(model, before) },
-    { initial, source: { module: import.meta.url, make: kvAppend } },
+    { ...model, fromAnyState: () => withType(untilTold(model, before), anyStateType) },
+    {
+      initial,
+      monitors: [uniqueAppends],
+      simplify: (operations) => simplified(operations, initial),
+      source: { module: import.meta.url, make: kvAppend },
+    },
   );
+}
+
+const anyStateType: ObjectType = { simplify: (operations) => simplified(operations, undefined) };
+
+/** `initial` is undefined if the string is unknown at first. */
+function simplified(operations: readonly Operation[], initial: string | undefined): Subhistory<unknown> {
+  const merged = readableStrings(operations, initial ?? '');
+  const fromAnyState = (): Model<unknown> => untilTold(merged, before);
+  const model: Model<unknown> = initial === undefined ? fromAnyState() : { ...merged, fromAnyState };
+  return subhistoryOf(model, withoutUnreadValues(operations));
 }
 
 /** The state after a put does not depend on the state before it, so any state will do. */

@@ -1,0 +1,60 @@
+// Merges the strings and the calls that no get can tell apart. Each order of concurrent appends leaves another string, so the search
+// would otherwise grow with the factorial of their number.
+
+import { firstIndex } from '../../first-index.ts';
+import type { Operation } from '../../history/operation.ts';
+import { illegal, legal, type Model } from '../../model.ts';
+import { Pieces, textRead } from './pieces.ts';
+
+/** Stands for every string that no result begins with. Such a string stays unreadable until the next put. */
+const UNREADABLE = 0;
+type ReadableString = string | typeof UNREADABLE;
+
+/** The model of a string, for these operations only. A put or an append without a value leaves an unreadable string. */
+export function readableStrings(operations: readonly Operation[], initial: string): Model<ReadableString> {
+  const results = [...resultsOf(operations)].sort();
+  const merge = (text: string): ReadableString =>
+    results[firstIndex(results.length, (i) => results[i]! >= text)]?.startsWith(text) ? text : UNREADABLE;
+  return {
+    name: 'readable-strings',
+    keyed: true,
+    init: () => merge(initial),
+    step(state, { f, value }, result) {
+      if (f === 'get') {
+        const isLegal = result === undefined || (state !== UNREADABLE && state === (result.value ?? ''));
+        return isLegal ? legal(state) : illegal(() => 'it read another string');
+      }
+      const start = f === 'put' ? '' : state;
+      return legal(start === UNREADABLE || typeof value !== 'string' ? UNREADABLE : merge(start + value));
+    },
+    key: (state) => state,
+    describe: (state) => JSON.stringify(state),
+    isObserver: ({ f }) => f === 'get',
+  };
+}
+
+/** Removes the values that cannot be part of any result. Their calls are then equal, and the search tries only one order of them. */
+export function withoutUnreadValues(operations: readonly Operation[]): Operation[] {
+  const pieces = new Pieces(operations);
+  const readRows = new Set<readonly number[]>();
+  for (const text of resultsOf(operations)) {
+    // The set grows during the loop.
+    const ends = new Set([text.length]);
+    for (const end of ends) {
+      pieces.visitEndingAt(text, end, (start, rows) => {
+        ends.add(start);
+        readRows.add(rows);
+      });
+    }
+  }
+  const isRead = new Set([...readRows].flat());
+  return operations.map((operation, row) =>
+    operation.call.f === 'get' || operation.call.value === '' || isRead.has(row)
+      ? operation
+      : { ...operation, call: { f: operation.call.f }, ...(operation.result && { result: {} }) },
+  );
+}
+
+function resultsOf(operations: readonly Operation[]): ReadonlySet<string> {
+  return new Set(operations.flatMap((operation) => textRead(operation) ?? []));
+}

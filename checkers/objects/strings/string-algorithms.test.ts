@@ -1,0 +1,128 @@
+// Compares the algorithms for strings with every order of small histories. Failures name the seed.
+
+import { describe, expect, it } from 'vitest';
+import { budget } from '../../checker.ts';
+import type { Operation } from '../../history/operation.ts';
+import { decideKey } from '../../linearizability/portfolio.ts';
+import { generalSearch } from '../../linearizability/search/general-search.ts';
+import { prefix } from '../../linearizability/shrink/subhistories.ts';
+import { subhistoryOf } from '../../linearizability/subhistory.ts';
+import { everyOrder } from '../../linearizability/testing/brute-force.fixture.ts';
+import {
+  Dice,
+  type ModelHistoryShape,
+  randomModelHistory,
+} from '../../linearizability/testing/random-model-history.fixture.ts';
+import { failure, firstSeed } from '../../linearizability/testing/small-histories.fixture.ts';
+import { findOrderError } from '../../linearizability/verify.ts';
+import type { Model } from '../../model.ts';
+import { sampleSize } from '../../sample-size.fixture.ts';
+import { kvAppend } from './kv-append-model.ts';
+import { uniqueAppends } from './unique-appends.ts';
+
+const limits = { budget: budget({}) };
+const histories = sampleSize(200, 3_000, 200_000);
+
+/** How clients choose what they write. The least share of histories that need no search comes second. */
+const values: Record<string, readonly [(dice: Dice, count: number) => string, number]> = {
+  unique: [(_, count) => `${count};`, 1],
+  'unique, but parts of each other': [
+    (_, count) => ['1', '2', '12', '21', '121', '11', '112'][count % 7]!,
+    0.5,
+  ],
+  repeated: [(dice) => dice.pick(['a', 'b', 'c', 'ab', '']), 0.2],
+};
+
+function historyOf(dice: Dice, name: string, initial: string, shape: ModelHistoryShape): Operation[] {
+  const states = [initial];
+  const written = [initial];
+  const wrongAnswers = [
+    () => dice.pick(states),
+    () => dice.pick(states) + dice.pick(written),
+    () => dice.pick(written) + dice.pick(written),
+    () => dice.pick(states).replace(dice.pick(written), ''),
+  ];
+  return randomModelHistory(
+    {
+      call() {
+        const f = dice.pick(['get', 'get', 'get', 'append', 'append', 'append', 'put']);
+        if (f === 'get') return { f };
+        written.push(values[name]![0](dice, written.length));
+        return { f, value: written.at(-1)! };
+      },
+      apply({ f, value }) {
+        if (f === 'get') return { value: states.at(-1)! };
+        states.push((f === 'put' ? '' : states.at(-1)!) + (value as string));
+        return {};
+      },
+      anyAnswer: ({ f }) => (f === 'get' ? { value: dice.pick(wrongAnswers)() } : {}),
+    },
+    dice,
+    shape,
+  );
+}
+
+function* smallCases(name: string) {
+  for (let seed = firstSeed; seed < firstSeed + histories; seed++) {
+    const dice = new Dice(seed);
+    const initial = dice.pick(['', '', 'a']);
+    const shape = {
+      operations: 4 + dice.below(4),
+      processes: 1 + dice.below(4),
+      crashed: dice.pick([0, 0.3]),
+      wrong: 0.5,
+    };
+    yield { seed, model: kvAppend(initial), operations: historyOf(dice, name, initial, shape) };
+  }
+}
+
+describe.each(Object.keys(values))('with values that are %s', { timeout: 3_600_000 }, (name) => {
+  it('the order that the gets show is right, for each prefix too', () => {
+    const seen = { valid: 0, invalid: 0 };
+    for (const { seed, model, operations } of smallCases(name)) {
+      const subhistory = subhistoryOf(model, operations);
+      if (!uniqueAppends.applies(subhistory)) continue;
+      for (const { completedAt } of operations.filter(({ result }) => result !== undefined)) {
+        const isValid = everyOrder(model, prefix(model, operations, completedAt)).linearizable;
+        if (uniqueAppends.isInvalidAt?.(subhistory, completedAt) === isValid)
+          throw failure(seed, `wrong at ${completedAt}`, operations);
+      }
+      const decision = uniqueAppends.decide(subhistory, limits);
+      if (decision.validity === 'unknown') continue;
+      if (everyOrder(model, operations).linearizable !== (decision.validity === 'valid'))
+        throw failure(seed, `not ${decision.validity}`, operations);
+      if (decision.validity === 'valid') expect(findOrderError(subhistory, decision.order)).toBeUndefined();
+      seen[decision.validity]++;
+    }
+    expect(Math.min(seen.valid, seen.invalid)).toBeGreaterThan(histories / 10);
+    expect(seen.valid + seen.invalid).toBeGreaterThanOrEqual(histories * values[name]![1]);
+  });
+
+  it('merging the strings that no get tells apart changes no verdict, from any start', () => {
+    for (const { seed, model: fromInitial, operations } of smallCases(name)) {
+      for (const model of [fromInitial, fromInitial.fromAnyState?.()] as Model<unknown>[]) {
+        const { decision } = decideKey(subhistoryOf(model, operations), limits, [generalSearch]);
+        if (everyOrder(model, operations).linearizable !== (decision.validity === 'valid'))
+          throw failure(seed, `not ${decision.validity}`, operations);
+      }
+    }
+  });
+});
+
+it.each([
+  ['the gets', uniqueAppends, 50],
+  ['the search', generalSearch, 12],
+])('%s give the order of many concurrent appends', (_, algorithm, processes) => {
+  const operations = historyOf(new Dice(1), 'unique', '', {
+    operations: 500,
+    processes,
+    crashed: 0.01,
+    wrong: 0,
+  });
+  const { decision } = decideKey(
+    subhistoryOf(kvAppend(), operations),
+    { ...limits, configurations: 200_000 },
+    [algorithm],
+  );
+  expect(decision.validity).toBe('valid');
+});
