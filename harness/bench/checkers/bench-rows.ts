@@ -31,6 +31,15 @@ const calls = {
   'read-write-refused-cas': { writes: 0.25, cas: 0.15, refusedCas: 0.1 },
 } as const satisfies Record<string, Partial<SimulationShape>>;
 
+/** Short keys with five values and some timeouts, as in most of Jepsen's register tests. */
+export const jepsenShape = {
+  ...calls['read-write-refused-cas'],
+  clients: 5,
+  values: 5,
+  crashed: 0.05,
+  operationsPerKey: 100,
+} as const satisfies Partial<SimulationShape>;
+
 function registerRow(
   name: string,
   shape: Omit<SimulationShape, 'operations'>,
@@ -208,6 +217,7 @@ export const rows: readonly BenchRow[] = [
   ...fiveValueRows(),
   crashedRow(),
   ...keyRows(),
+  registerRow('jepsen 5-clients 5%-crashed good short-keys', jepsenShape, POWERS.slice(1)),
   queueRow('queue 10-clients 0%-crashed good', { clients: 10 }),
   queueRow('queue 10-clients 1%-crashed good', { clients: 10, crashed: 0.01 }),
   queueRow('queue 100-clients 0%-crashed good', { clients: 100 }),

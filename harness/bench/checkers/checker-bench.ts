@@ -4,13 +4,15 @@
 // Run it compiled:
 // node dist/harness/bench/checkers/checker-bench.js [FILTER …] [--from OPERATIONS] [--up-to OPERATIONS]
 // For example, `unique 5-clients stale --up-to 100000` measures the rows whose names have all these words. `load` measures how
-// long files take to read.
+// long files take to read, and `commands` measures whole commands on the files of command-shapes.ts.
 
 import { realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BenchRow, rowNamed, rows } from './bench-rows.ts';
+import { commandShapes } from './command-shapes.ts';
+import { benchCommands } from './commands-bench.ts';
 import { benchFormats } from './formats-bench.ts';
 import { benchLoad } from './load-bench.ts';
 import { type Measures, measure, measureSeeds, RUNS, type SeedMeasures } from './measure.ts';
@@ -120,8 +122,9 @@ async function bench(program: string, args: readonly string[]): Promise<void> {
   );
   const ratios = new Ratios();
   const isAsked = (length: number): boolean => length >= from && length <= upTo;
+  const hasWords = (name: string): boolean => words.every((word) => name.split(' ').includes(word));
   for (const row of rows) {
-    if (!words.every((word) => row.name.split(' ').includes(word))) continue;
+    if (!hasWords(row.name)) continue;
     benchRow(program, { ...row, lengths: row.lengths.filter(isAsked) }, ratios);
   }
   if (words.length === 0 || words.includes('load')) {
@@ -130,6 +133,10 @@ async function bench(program: string, args: readonly string[]): Promise<void> {
       (path) => inMegabytes(runInChild(program, ['--load-memory', path], returnMemoryEnv)),
       print,
     );
+  }
+  if (words.includes('commands')) {
+    const shapes = commandShapes.filter(({ name }) => hasWords(`commands ${name}`));
+    await benchCommands(shapes, [100_000, 1_000_000].filter(isAsked), print);
   }
   if (words.includes('formats')) benchFormats(Math.min(upTo, 1_000_000), print);
   // The summary is printed last.

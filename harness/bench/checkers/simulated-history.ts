@@ -17,12 +17,16 @@ export interface SimulationShape {
   readonly cas?: number;
   /** The share of cas calls that fail and record the value that they found. */
   readonly refusedCas?: number;
+  /** The share of deletes. */
+  readonly deletes?: number;
   /** The number of different values that are written; absent: every written value is new. */
   readonly values?: number;
   /** The share of operations with an unknown outcome. Half of them take effect, some much later. */
   readonly crashed?: number;
   /** 1 by default. */
   readonly keys?: number;
+  /** The clients move on to a new key after this many operations, as in Jepsen's tests. It replaces `keys`. */
+  readonly operationsPerKey?: number;
   /** A read near the end returns a value that was overwritten long before. */
   readonly stale?: boolean;
 }
@@ -47,7 +51,7 @@ export function simulatedHistory(seed: number, shape: SimulationShape): History 
 function simulatedOps(seed: number, shape: SimulationShape): NewOp[] {
   const random = randomNumbers(seed);
   const integer = (bound: number): number => Math.floor(random() * bound);
-  const keys = shape.keys ?? 1;
+  const { keys = 1, operationsPerKey } = shape;
   const states: (number | undefined)[] = [];
   /** Past values of the first key, oldest first. */
   const past: number[] = [];
@@ -57,19 +61,20 @@ function simulatedOps(seed: number, shape: SimulationShape): NewOp[] {
   let staleAt = shape.stale === true ? Math.floor(shape.operations * 0.99) : Infinity;
   const newValue = (): number => (shape.values === undefined ? ++written : integer(shape.values));
 
-  function invoke(process: number, time: number): Begun {
+  function invoke(process: number, time: number, operation: number): Begun {
     const dice = random();
     const cas = shape.writes + (shape.cas ?? 0);
     const refused = dice >= cas && dice < cas + (shape.refusedCas ?? 0);
-    const f = dice < shape.writes ? 'write' : dice < cas || refused ? 'cas' : 'read';
-    const key = integer(keys);
-    const value = f === 'read' ? undefined : f === 'write' ? newValue() : [-1, newValue()];
+    const other = dice >= 1 - (shape.deletes ?? 0) ? 'delete' : 'read';
+    const f = dice < shape.writes ? 'write' : dice < cas || refused ? 'cas' : other;
+    const key = operationsPerKey === undefined ? integer(keys) : Math.floor(operation / operationsPerKey);
+    const value = f === other ? undefined : f === 'write' ? newValue() : [-1, newValue()];
     const index = ops.push({
       time,
       process,
       type: 'invoke',
       f,
-      ...(keys === 1 ? {} : { key: `k${key}` }),
+      ...(keys === 1 && operationsPerKey === undefined ? {} : { key: `k${key}` }),
       ...(value === undefined ? {} : { value }),
     });
     return { key, refused, index: index - 1 };
@@ -79,7 +84,8 @@ function simulatedOps(seed: number, shape: SimulationShape): NewOp[] {
     const state = states[one.key];
     const invocation = ops[one.index] as NewOp;
     one.answer = state;
-    if (invocation.f === 'read') return;
+    if (invocation.f === 'delete') states[one.key] = undefined;
+    if (invocation.value === undefined) return;
     let to = invocation.value as number;
     if (invocation.f === 'cas') {
       to = (invocation.value as number[])[1] as number;
@@ -101,7 +107,7 @@ function simulatedOps(seed: number, shape: SimulationShape): NewOp[] {
       const seen = isStale ? old : answer;
       return { ...call, time, type: 'ok', ...(seen === undefined ? {} : { value: seen }) };
     }
-    if (call.f === 'write' || (!refused && answer !== undefined)) return { ...invocation, time, type: 'ok' };
+    if (call.f !== 'cas' || (!refused && answer !== undefined)) return { ...invocation, time, type: 'ok' };
     const found = answer === undefined ? {} : { value: answer };
     return { ...invocation, time, type: 'fail', error: { code: 'cas-mismatch' }, found };
   }
@@ -109,7 +115,7 @@ function simulatedOps(seed: number, shape: SimulationShape): NewOp[] {
   const isCrashed = (): boolean => random() < (shape.crashed ?? 0);
   for (const moment of momentsOf(random, { ...shape, isCrashed })) {
     const { kind, operation, process, time } = moment;
-    if (kind === INVOKE) begun[operation] = invoke(process, time);
+    if (kind === INVOKE) begun[operation] = invoke(process, time, operation);
     const one = begun[operation] as Begun;
     if (kind === EFFECT) takeEffect(one);
     else if (kind !== INVOKE && moment.isCrashed)
