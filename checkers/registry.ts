@@ -12,7 +12,6 @@ import { counterBounds } from './objects/counter/counter-bounds.ts';
 import { echoedValues } from './objects/echo/echoed-values.ts';
 import { fencedWrites } from './objects/fencing/fenced-writes.ts';
 import { uniqueIds } from './objects/ids/unique-ids.ts';
-import { kvChecker } from './objects/kv/kv-checker.ts';
 import { refusesKvCall } from './objects/kv/reading/read-reply.ts';
 import { kvKinds } from './objects/kv/rules/findings.ts';
 import { logOffsets } from './objects/log/log-offsets.ts';
@@ -131,7 +130,12 @@ export function builtInChecker(spec: BuiltInChecker, options: CheckOptions = {})
     });
   }
   if (spec.checker === 'actions') return actionsChecker(spec);
-  if (spec.checker === 'kv') return kvChecker(spec.allow, {}, options.known);
+  if (spec.checker === 'kv') {
+    return lazyChecker(spec.checker, async () => {
+      const { kvChecker } = await import('./objects/kv/kv-checker.ts');
+      return kvChecker(spec.allow, {}, options.known);
+    });
+  }
   const model = modelNamed(spec.model ?? '')?.make();
   const orderChecker = model && linearizable({ ...options, model });
   if (spec.checker === 'linearizable') return orderChecker;

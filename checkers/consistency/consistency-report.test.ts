@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { budget } from '../checker.ts';
 import type { ConsistencyReport } from '../consistency-report.ts';
 import type { Counterexample } from '../counterexample.ts';
-import { History, type NewOp } from '../history/history.ts';
+import { History, HistoryBuilder, type NewOp } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { consistencyReport, type ReportInput } from './consistency-report.ts';
 import { keepsLevel } from './keeps-level.ts';
@@ -146,4 +146,20 @@ describe('a required guarantee', () => {
     );
     expect(result.counterexamples?.[0]?.evidence).toMatchObject({ kind: 'cycle' });
   });
+});
+
+it('says that it left out the weaker guarantees of a long history', () => {
+  const builder = new HistoryBuilder();
+  for (let i = 0; i <= 250_000; i++)
+    for (const type of ['invoke', 'ok'] as const) builder.append({ process: 0, type, f: 'read', time: i });
+  const long = builder.build();
+  const found = consistencyReport(long, { model: 'register' }, budget({}));
+  expect(found?.summary).toContain('Weaker guarantees could not be checked, because the history is long');
+  expect(found?.guarantees?.['read-after-write']?.verdict).toBe('unknown');
+  const lost = consistencyReport(
+    long,
+    { model: 'register', loss: 'acknowledged', isLasting: true },
+    budget({}),
+  );
+  expect(lost?.summary).toContain('Acknowledged data was lost.');
 });

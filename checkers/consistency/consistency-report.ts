@@ -7,6 +7,7 @@ import { type FaultBandLike, faultSpans } from '../faults/fault-spans.ts';
 import { nodeFaults } from '../faults/node-faults.ts';
 import { type GuaranteeVerdict, readAfterWrite } from '../guarantees.ts';
 import type { History } from '../history/history.ts';
+import { nodesIn } from '../history/nodes.ts';
 import { ageStatistics } from './age-statistics.ts';
 import { certainWrites } from './certain-writes.ts';
 import { checkGuarantees, everyVerdict } from './check-guarantees.ts';
@@ -33,6 +34,13 @@ export interface ReportInput extends RecordingSettings {
   readonly faults?: readonly FaultBandLike[] | undefined;
 }
 
+/** Longer histories would keep the user waiting for seconds. */
+const maxEvents = 500_000;
+const tooLong: GuaranteeVerdict = {
+  verdict: 'unknown',
+  reason: 'the history is long (--consistency checks one of them)',
+};
+
 /** Undefined for objects without such guarantees. */
 export function consistencyReport(
   history: History,
@@ -50,6 +58,15 @@ export function consistencyReport(
 ): ConsistencyReport | undefined {
   const kind = objectKind(model);
   if (kind === undefined || history.length === 0) return undefined;
+  const fate = isLasting ? 'lost' : 'missing';
+  if (history.length > maxEvents) {
+    const guarantees = {
+      ...everyVerdict(tooLong),
+      ...(hasReadAfterWrite(model) && { [readAfterWrite]: tooLong }),
+    };
+    const sentences = summarySentences({ guarantees }, loss === 'acknowledged' ? fate : undefined);
+    return { summary: sentences.join(' '), guarantees };
+  }
   const regular = hasReadAfterWrite(model) ? findWrongReads(history, model, settings, budget) : undefined;
   const inRealTime = regular && { [readAfterWrite]: verdictOf(regular, isPartial) };
   // The violations that are shown may leave out the acknowledged add of an element that is lost.
@@ -71,13 +88,12 @@ export function consistencyReport(
   const spans = faultSpans(history, faults);
   const healed = Math.max(-1, ...spans.map(({ endIndex }) => endIndex ?? history.length));
   const convergenceResult = convergence(history, table, reads, certain, healed);
-  const faultsByNode = nodeFaults(history, faults, nodesOf(history), history.time(history.length - 1));
+  const faultsByNode = nodeFaults(history, faults, nodesIn(history), history.time(history.length - 1));
   const parts = {
     guarantees: { ...checkGuarantees(objects, isPartial, budget), ...inRealTime },
     ...(stale.length > 0 && { staleReads: ageStatistics(history, stale, faultsByNode, isTimeless) }),
     ...(!isPartial && !isTimeless && convergenceResult.judged > 0 && { convergence: convergenceResult }),
   };
-  const fate = isLasting ? 'lost' : 'missing';
   return { summary: summarySentences(parts, hasLostData ? fate : undefined).join(' '), ...parts };
 }
 
@@ -87,13 +103,4 @@ function verdictOf(checked: ReturnType<typeof findWrongReads>, isPartial: boolea
   if (checked.overtaken?.length)
     return { verdict: 'unknown', reason: 'only overtaken writes with an unknown outcome explain some reads' };
   return isPartial ? { verdict: 'unknown', reason: 'the history is partial' } : { verdict: 'holds' };
-}
-
-function nodesOf(history: History): string[] {
-  const nodes = new Set<string>();
-  for (let index = 0; index < history.length; index++) {
-    const node = history.node(index);
-    if (node !== undefined) nodes.add(node);
-  }
-  return [...nodes];
 }

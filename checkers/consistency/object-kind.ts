@@ -1,6 +1,7 @@
 // The objects whose weaker guarantees can be checked, and the calls that are understood.
 
 import type { History } from '../history/history.ts';
+import { invocationsWhere, type OperationKind } from '../history/operation-kinds.ts';
 import { ABSENT } from '../history/value-dictionary.ts';
 import type { Json } from '../json.ts';
 import { casPair } from '../objects/register/cas-pair.ts';
@@ -36,8 +37,12 @@ const callsOf: Readonly<Record<ObjectKind, readonly string[]>> = {
 /** Why the history has operations that cannot be checked, as a clause that fits after "because". */
 export function findUnsupportedCall(history: History, kind: ObjectKind): string | undefined {
   const calls = new Set(callsOf[kind]);
-  for (let index = 0; index < history.length; index++) {
-    if (history.isNemesis(index) || history.type(index) !== 'invoke') continue;
+  const isPlainRegisterCall = ({ f, argument }: OperationKind): boolean =>
+    f === 'read' || (f === 'write' && argument !== 'absent') || (f === 'cas' && argument === 'naturals');
+  for (const index of invocationsWhere(
+    history,
+    (each) => kind !== 'register' || !isPlainRegisterCall(each),
+  )) {
     const f = history.f(index);
     const value = history.value(index);
     if (kind === 'register' && f === 'delete' && value === undefined) continue;

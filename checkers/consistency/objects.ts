@@ -1,6 +1,7 @@
 // Converts operations on registers, sets or lists to the form that the transaction algorithms check.
 
 import type { History } from '../history/history.ts';
+import { hasOperation } from '../history/operation-kinds.ts';
 import type { Json } from '../json.ts';
 import { withoutNilReads } from '../linearizability/explain/nil-reads.ts';
 import { keyText } from '../transactions/explain/value-text.ts';
@@ -61,9 +62,7 @@ export function objectsOf(
   const { table } = known;
   // Without known clients there are no sessions, so each call gets its own process.
   if (areClientsUnknown) for (let t = 0; t < table.size; t++) table.process[t] = t;
-  const hasDeletes =
-    repeated !== undefined &&
-    history.opsWhere(({ f, process }) => f === 'delete' && process !== 'nemesis').length > 0;
+  const hasDeletes = repeated !== undefined && hasOperation(history, ({ f }) => f === 'delete');
   const withDeletes = () => objectsOf(withTombstones(history), kind, { initial, areClientsUnknown });
   const caveat =
     (hasDeletes ? 'a read of an absent key may or may not have seen its delete' : repeated) ??

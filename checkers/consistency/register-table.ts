@@ -1,6 +1,7 @@
 // The operations on registers as transactions of one operation each, so that the algorithms for transactions can check them.
 
 import type { History } from '../history/history.ts';
+import { hasOperation } from '../history/operation-kinds.ts';
 import { ABSENT } from '../history/value-dictionary.ts';
 import type { Json } from '../json.ts';
 import { NIL, TransactionTable } from '../transactions/transaction-table.ts';
@@ -16,14 +17,15 @@ export function registerTable(history: History, initial?: Json): TransactionTabl
   if (initial !== undefined) table.initial = table.codes.of(initial);
   const absent = initial === undefined ? NIL : REMOVED;
   const codeOf = (value: Json | undefined): number => (value === undefined ? absent : table.codes.of(value));
-  const observed = observedCas(history, table);
+  const keyRowAt = keyRows(history, table);
+  const observed = observedCas(history, table, keyRowAt);
   visitOperations(history, (invocation, completion) => {
     const isOk = completion !== ABSENT && history.type(completion) === 'ok';
     const found = completion === ABSENT || isOk ? undefined : history.found(completion);
     if (completion !== ABSENT && !isOk && found === undefined) return;
     const f = history.f(invocation);
     if (f === 'read' && !isOk) return;
-    const key = table.keyRow(history.key(invocation) ?? null);
+    const key = keyRowAt(invocation);
     const isCertain = completion !== ABSENT || observed.has(invocation);
     if (found !== undefined) table.addOp(0, key, codeOf(found.value));
     else if (f === 'read') table.addOp(0, key, codeOf(history.value(completion)));
@@ -31,7 +33,9 @@ export function registerTable(history: History, initial?: Json): TransactionTabl
     // A read of an absent key does not identify its delete, just as with a write of the initial value.
     else if (f === 'delete') table.addOp(1, key, table.initial);
     else {
-      const [from, to] = (history.value(invocation) as readonly [Json, Json]).map(codeOf) as [number, number];
+      const pair = history.value(invocation) as readonly [Json, Json];
+      const from = codeOf(pair[0]);
+      const to = codeOf(pair[1]);
       if (isCertain) table.addOp(0, key, from);
       if (from !== to) table.addOp(1, key, to);
     }
@@ -40,11 +44,26 @@ export function registerTable(history: History, initial?: Json): TransactionTabl
   return table;
 }
 
+/** Returns a function that gives the table's row for the key of an event. */
+function keyRows(history: History, table: TransactionTable): (index: number) => number {
+  const { key } = history.raw.columns;
+  const rows = new Map<number, number>();
+  return (index) => {
+    let row = rows.get(key[index]!);
+    if (row === undefined) rows.set(key[index]!, (row = table.keyRow(history.key(index) ?? null)));
+    return row;
+  };
+}
+
 /** Each cas of unknown outcome whose new value was seen. It took effect, so it found the value that it expected. */
-function observedCas(history: History, table: TransactionTable): ReadonlySet<number> {
-  const { codes } = table;
+function observedCas(
+  history: History,
+  { codes }: TransactionTable,
+  keyRowAt: (index: number) => number,
+): ReadonlySet<number> {
+  if (!hasOperation(history, ({ f, outcome }) => f === 'cas' && outcome === 'info')) return new Set();
   const identity = (invocation: number, value: Json): number =>
-    table.keyRow(history.key(invocation) ?? null) * 2 ** 31 + codes.of(value);
+    keyRowAt(invocation) * 2 ** 31 + codes.of(value);
   const open = new Map<number, { readonly invocation: number; readonly from: Json }>();
   const seen = new Set<number>();
   visitOperations(history, (invocation, completion) => {

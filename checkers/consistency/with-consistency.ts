@@ -7,9 +7,8 @@ import type { ReportInput } from './consistency-report.ts';
 import { hasLastingLoss } from './lasting-loss.ts';
 import { linearizabilityCheckers } from './missing-data.ts';
 
-const maxMs = 10_000;
-/** Longer histories take a second or more, and are left out if the time is up. */
-const maxEventsAfterDeadline = 500_000;
+/** The verdict is settled, and the user is waiting for it. */
+const maxMs = 2_000;
 
 export async function withConsistency(
   result: CheckResult,
@@ -19,7 +18,6 @@ export async function withConsistency(
 ): Promise<CheckResult> {
   const isViolated = linearizabilityCheckers.some((name) => result.parts?.[name]?.validity === 'invalid');
   if (!isViolated) return result;
-  if (history.length > maxEventsAfterDeadline && budget.giveUp(0) !== undefined) return result;
   // Loaded lazily, because most histories are valid.
   const { consistencyReport } = await import('./consistency-report.ts');
   const missedWrites = new Set(

@@ -3,6 +3,7 @@
 import { met, notShown } from '../checklist.ts';
 import type { FaultSpan } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
+import { countOperationsWhere } from '../history/operation-kinds.ts';
 import type { ItemEvidence } from '../item-evidence.ts';
 import { type CoverageItem, rangeOf } from './coverage-item.ts';
 
@@ -45,8 +46,7 @@ export function isSuccess(history: History, index: number): boolean {
 
 /** The successful operations of all phases. A failed one shows next to nothing about a store. */
 export function successfulOperations(history: History): Readonly<Record<'checked' | 'served', ItemEvidence>> {
-  let count = 0;
-  for (let index = 0; index < history.length; index++) if (isSuccess(history, index)) count++;
+  const count = countOperationsWhere(history, ({ outcome }) => outcome === 'ok');
   return { checked: { count, unit: 'checked-operations' }, served: { count, unit: 'served-operations' } };
 }
 

@@ -3,6 +3,7 @@
 import { FAIL, INVOKE, NEMESIS, typeCode } from '../history/columns.ts';
 import { meaningOf, saysNothingOfData } from '../history/error-meanings.ts';
 import type { History } from '../history/history.ts';
+import { hasOperation } from '../history/operation-kinds.ts';
 import { isJsonObject, type Json, sameValue } from '../json.ts';
 import { registerKey } from '../objects/register/register-model.ts';
 import type { WriteCounts } from './evidence.ts';
@@ -121,9 +122,7 @@ export function showsData(history: History, calls: ObjectCalls, { initial }: Cou
 }
 
 export function hasAttemptedWrite(history: History, calls: ObjectCalls): boolean {
-  const { f, process } = history.raw.columns;
-  const writes = numbersOf(history, calls.writes);
-  return f.some((number, index) => writes.includes(number) && process[index] !== NEMESIS);
+  return hasOperation(history, ({ f }) => calls.writes.includes(f));
 }
 
 function isEmpty(value: Json | undefined): boolean {

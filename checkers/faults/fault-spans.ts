@@ -2,6 +2,7 @@
 // a fault.
 
 import type { History } from '../history/history.ts';
+import { nemesisEvents } from '../history/operation-kinds.ts';
 import type { Json } from '../json.ts';
 import { type FaultRecord, parseFaultRecord } from './fault-record.ts';
 
@@ -99,9 +100,9 @@ const knownCalls = new WeakMap<History, readonly FaultCall[]>();
 function findCalls(history: History): readonly FaultCall[] {
   const calls: FaultCall[] = [];
   const underway = new Map<string, FaultCall>();
-  for (let completion = 0; completion < history.length; completion++) {
+  for (const completion of nemesisEvents(history)) {
     const index = history.partner(completion);
-    if (!history.isNemesis(completion) || index === -1 || index > completion) continue;
+    if (index === -1 || index > completion) continue;
     const [f, outcome] = [history.f(completion), parseFaultRecord(history.value(completion))];
     if (outcome === undefined) continue;
     const begun = outcome.evidence.underway === undefined ? undefined : callBegunBy(f);
@@ -220,8 +221,8 @@ export interface Phase {
  */
 export function phases(history: History): Phase[] {
   const marks: { name: PhaseName; index: number }[] = [];
-  for (let index = 0; index < history.length; index++) {
-    if (!history.isNemesis(index) || history.f(index) !== 'phase') continue;
+  for (const index of nemesisEvents(history)) {
+    if (history.f(index) !== 'phase') continue;
     const name = history.value(index);
     if (isPhaseName(name) && marks.at(-1)?.name !== name) marks.push({ name, index });
   }

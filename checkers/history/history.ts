@@ -109,9 +109,21 @@ export class History implements Iterable<Op> {
 
   /** A copy in which the ops at these indices have no value. */
   withoutValues(indices: readonly number[]): History {
+    if (indices.length === 0) return this;
     const value = this.#columns.value.slice();
     for (const index of indices) value[index] = ABSENT;
     return this.withColumns({ value });
+  }
+
+  /**
+   * A copy in which these failed calls found their keys absent.
+   * @internal
+   */
+  findingNothing(completions: Int32Array): History {
+    if (completions.length === 0) return this;
+    const found = new Map(this.#rare.found);
+    for (const index of completions) found.set(index, ABSENT);
+    return new History(this.#dictionary, { ...this.#columns }, { ...this.#rare, found });
   }
 
   /** A copy in which these completions have another type and value, and no error. */

@@ -1,11 +1,12 @@
 // Finds calls and results in a form that an object does not have. They must never be checked as if they were understood.
 
 import type { History } from '../history/history.ts';
+import { invocationsWhere, operationKinds } from '../history/operation-kinds.ts';
 import type { Model } from '../model.ts';
 
 export type Refuses = NonNullable<Model<unknown>['refuses']>;
 
-interface RefusedOperation {
+export interface RefusedOperation {
   /** The index of the invocation. */
   readonly id: number;
   readonly f: string;
@@ -15,10 +16,29 @@ interface RefusedOperation {
   readonly isAnswer: boolean;
 }
 
-/** The first operation that `refuses` does not accept. Definite failures have no effect and are left out. */
-export function refusedOperation(history: History, refuses: Refuses): RefusedOperation | undefined {
-  for (let id = 0; id < history.length; id++) {
-    if (history.type(id) !== 'invoke' || history.isNemesis(id)) continue;
+/**
+ * The first operation that `refuses` does not accept. Definite failures have no effect and are left out. `takesAnyValue`: as in a
+ * register, only the form of a value and the length of an array matter, so one operation can stand for others of its kind.
+ */
+export function refusedOperation(
+  history: History,
+  refuses: Refuses,
+  { takesAnyValue = false } = {},
+): RefusedOperation | undefined {
+  const firstOfKinds = operationKinds(history).map(({ first }) => first);
+  const others = invocationsWhere(history, ({ argument }) => !takesAnyValue || argument === 'array');
+  const refused = firstRefused(history, refuses, firstOfKinds);
+  return firstRefused(history, refuses, others, refused?.id) ?? refused;
+}
+
+function firstRefused(
+  history: History,
+  refuses: Refuses,
+  invocations: Iterable<number>,
+  before = Infinity,
+): RefusedOperation | undefined {
+  for (const id of invocations) {
+    if (id >= before) break;
     const operation = history.operation(id);
     if (operation === undefined) continue;
     const { call, result } = operation;

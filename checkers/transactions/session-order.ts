@@ -8,7 +8,8 @@ export function sessionPredecessors(table: TransactionTable, committed: Uint8Arr
   const last = new Map<number, number>();
   const before = new Int32Array(size).fill(-1);
   const at = transactionsByEvent(table, committed);
-  for (const row of at) {
+  for (let event = 0; event < at.length; event++) {
+    const row = at[event]!;
     if (row < 0) continue;
     before[row] = last.get(process[row]!) ?? -1;
     last.set(process[row]!, row);

@@ -14,10 +14,10 @@ import { checkable, type LoadedHistory, type ReadOptions } from '../../checkers/
 import { nameTransactions } from '../../checkers/formats/records/name-transactions.ts';
 import { guarantees } from '../../checkers/guarantees.ts';
 import type { History } from '../../checkers/history/history.ts';
+import { hasOperation } from '../../checkers/history/operation-kinds.ts';
 import type { CheckOptions } from '../../checkers/linearizability/check.ts';
 import { withoutNilReads } from '../../checkers/linearizability/explain/nil-reads.ts';
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';
-import { kvChecker } from '../../checkers/objects/kv/kv-checker.ts';
 import { objectChecker } from '../../checkers/objects/object-checker.ts';
 import { type ModelEntry, modelNamed } from '../../checkers/objects/registry.ts';
 import { decideReadings } from '../../checkers/readings/decide-readings.ts';
@@ -242,8 +242,7 @@ function doubtingStart(
 }
 
 function hasReads(history: History): boolean {
-  const { columns, dictionary } = history.raw;
-  return ['read', 'get'].some((f) => columns.f.includes(dictionary.intern(f)));
+  return hasOperation(history, ({ f }) => f === 'read' || f === 'get');
 }
 
 /** The name of the model, or of the object that the checker is for. */
@@ -263,7 +262,10 @@ async function checkerOf(
     return keepsLevel(spec.model, spec.level, settings);
   }
   let checker = builtInChecker(spec, search);
-  if (spec.checker === 'kv') checker = kvChecker(spec.allow, settings.assume);
+  if (spec.checker === 'kv') {
+    const { kvChecker } = await import('../../checkers/objects/kv/kv-checker.ts');
+    checker = kvChecker(spec.allow, settings.assume);
+  }
   if (spec.checker === 'bank' && initial !== undefined) checker = objectChecker(bankFrom(initial), spec);
   if (nilReads !== 'unknown') return checker;
   return {

@@ -1,16 +1,18 @@
 // Suggests models that can check a history, for errors about a model or workload that cannot.
 
+import { objectKind } from '../../checkers/consistency/object-kind.ts';
 import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
 import { mapAdvice } from '../../checkers/formats/records/map-records.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
+import { hasOperation, operationKinds } from '../../checkers/history/operation-kinds.ts';
 import { isJsonObject } from '../../checkers/json.ts';
 import { kvFunctions } from '../../checkers/objects/kv/kv-calls.ts';
 import { isEnvelope, replyOf } from '../../checkers/objects/kv/reading/read-reply.ts';
 import { hasCondition } from '../../checkers/objects/kv/reading/read-request.ts';
 import { hasMicroOps } from '../../checkers/objects/log/log-calls.ts';
-import { refusedOperation } from '../../checkers/objects/refused-operation.ts';
+import { type RefusedOperation, refusedOperation } from '../../checkers/objects/refused-operation.ts';
 import { modelNamed, models } from '../../checkers/objects/registry.ts';
 import { Reading } from '../../checkers/readings/reading.ts';
 import {
@@ -25,8 +27,7 @@ import { inputName } from '../plan/flags/input-name.ts';
 /** Throws a HistoryFileError if the checker does not know a call or the form of its result. */
 export function rejectUnknownCalls(path: string, loaded: LoadedHistory, spec: BuiltInChecker): void {
   const { history, lineOf } = loaded;
-  const refuses = refusalsOf(spec);
-  const found = refuses && refusedOperation(history, refuses);
+  const found = findRefused(history, spec);
   if (found === undefined) return;
   const { id, f, why, isAnswer } = found;
   throw new HistoryFileError(
@@ -34,6 +35,12 @@ export function rejectUnknownCalls(path: string, loaded: LoadedHistory, spec: Bu
     lineOf?.(isAnswer ? history.partner(id) : id),
     `operation ${operationNumber(history, id)} is ${f}, but ${why}; ${checkersOf(loaded)}`,
   );
+}
+
+function findRefused(history: History, spec: BuiltInChecker): RefusedOperation | undefined {
+  const refuses = refusalsOf(spec);
+  const takesAnyValue = 'model' in spec && objectKind(spec.model ?? '') === 'register';
+  return refuses && refusedOperation(history, refuses, { takesAnyValue });
 }
 
 /**
@@ -84,7 +91,6 @@ function isBeyondRegisters(history: History, id: number): boolean {
 }
 
 function supportsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
-  const refuses = refusalsOf(spec);
   try {
     const { history } = withKnownCalls(
       loaded,
@@ -92,7 +98,7 @@ function supportsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
       spec.checker === 'linearizable' ? spec.model : spec.checker,
       { skipResults: true },
     );
-    return refuses !== undefined && refusedOperation(history, refuses) === undefined;
+    return refusalsOf(spec) !== undefined && findRefused(history, spec) === undefined;
   } catch (error) {
     if (error instanceof HistoryFileError) return false;
     throw error;
@@ -121,14 +127,10 @@ export function checkersOf(loaded: LoadedHistory): string {
 
 /** Jepsen's workload for Kafka also has calls named txn, which send and poll. */
 export function hasTransactions(history: History): boolean {
-  for (let id = 0; id < history.length; id++) {
-    if (history.f(id) === 'txn') return !hasMicroOps(history.value(id));
-  }
-  return false;
+  const kind = operationKinds(history).find(({ f }) => f === 'txn');
+  return kind !== undefined && !hasMicroOps(history.value(kind.first));
 }
 
 export function hasBroadcasts({ history }: LoadedHistory): boolean {
-  const { columns, dictionary } = history.raw;
-  const first = columns.f.indexOf(dictionary.intern('broadcast'));
-  return first !== -1 && !history.isNemesis(first);
+  return hasOperation(history, ({ f }) => f === 'broadcast');
 }

@@ -4,6 +4,7 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import { isOnlyMissing } from '../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
+import { invocationsOn } from '../../checkers/history/operation-kinds.ts';
 import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { keyText, valueText } from '../text/operation-text.ts';
@@ -106,7 +107,7 @@ function faultLines(run: TestRun, violation: Counterexample): readonly string[] 
 export function reductionText(counterexample: Counterexample, history: History): string {
   const { key, operations, among, evidence } = counterexample;
   // Checkers do not count operations that had no effect. In a log, one operation can use several keys.
-  const operationsBefore = Math.max(counterexample.operationsBefore, countOperations(history, key));
+  const operationsBefore = Math.max(counterexample.operationsBefore, invocationsOn(history, key).length);
   const where = key === undefined ? 'in the history' : 'on this key';
   const initial = evidence === undefined && among === undefined ? `${initialText(counterexample)} ` : '';
   if (among !== undefined)
@@ -119,15 +120,6 @@ export function reductionText(counterexample: Counterexample, history: History):
     return `${initial}${all} ${where}.`;
   }
   return `${initial}Reduced from ${plural(operationsBefore, 'operation')} ${where} to ${operations.length}.`;
-}
-
-function countOperations(history: History, key: string | undefined): number {
-  let count = 0;
-  for (let index = 0; index < history.length; index++) {
-    if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
-    if (key === undefined || history.key(index) === key) count++;
-  }
-  return count;
 }
 
 function initialText({ initial }: Counterexample): string {

@@ -13,6 +13,7 @@ import {
   whyWithoutEffect,
 } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
+import { nemesisEvents } from '../../checkers/history/operation-kinds.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
 import { parseForced } from '../../harness/run/nemesis/targets.ts';
@@ -47,10 +48,10 @@ export function faultActions(history: History, bands: readonly FaultBand[]): rea
       [...ineffectiveCalls(calls, band)].map(([{ index }, reason]) => [index, reason] as const),
     ),
   );
-  for (let index = 0; index < history.length; index++) {
+  for (const index of nemesisEvents(history)) {
     const completion = history.partner(index);
     // An op without a partner is a separate action. An op with an earlier partner is part of that partner's action.
-    if (!history.isNemesis(index) || (completion !== -1 && completion < index)) continue;
+    if (completion !== -1 && completion < index) continue;
     const f = history.f(index);
     const harms = bands.find((band) => band.from.includes(f));
     const band = harms ?? bands.find(({ to }) => to.includes(f));

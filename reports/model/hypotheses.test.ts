@@ -3,11 +3,14 @@ import type { Counterexample } from '../../checkers/counterexample.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
+import { hitsOnlyLinks } from '../../harness/run/nemesis/fault-traits.ts';
+import { faultDescriptions } from '../../harness/run/nemesis/registry.ts';
 import { markdownReport } from '../files/markdown.ts';
 import { htmlReport } from '../html/html-report.ts';
 import { ms, second } from '../testdata/synthetic-ops.ts';
 import { runOf, staleRun } from '../testdata/synthetic-run.ts';
 import { violationSections } from './describe-violation.ts';
+import { withoutRestart } from './hypotheses.ts';
 import { drawnOperations } from './mentioned-operations.ts';
 import { explanationText, verdictText } from './verdict-text.ts';
 
@@ -325,4 +328,9 @@ describe('a missed write after kills', () => {
     expect(guessesAfter(15, ['n3'], { shape: 'lost-write' })).toContain('on disk');
     expect(guessesAfter(1, ['n3'], { shape: 'lost-write' })).not.toContain('on disk');
   });
+});
+
+it('blames no restart on a fault that hits only links, or pauses a process', () => {
+  const faults = faultDescriptions.filter((fault) => hitsOnlyLinks(fault) || fault.effect === 'pauses');
+  expect(withoutRestart).toEqual(expect.arrayContaining(faults.map(({ band }) => band.name)));
 });

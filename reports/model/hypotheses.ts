@@ -8,9 +8,7 @@ import { losesAcknowledgedWrite } from '../../checkers/known-violations.ts';
 import { missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
 import { operationRef } from '../../checkers/operation-reference.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { hitsOnlyLinks } from '../../harness/run/nemesis/fault-traits.ts';
 import { slowDiskFaults } from '../../harness/run/nemesis/machine/disk-faults.ts';
-import { faultTraits } from '../../harness/run/nemesis/registry.ts';
 import { faultActions } from './fault-history.ts';
 import { leaderBases } from './leader-bases.ts';
 import { type FaultAtOperation, maxPollDelayNanos, type NodeStates } from './node-states.ts';
@@ -145,8 +143,18 @@ function noFault(run: TestRun, counterexample: Counterexample): string[] {
 /** What must have been in a run for a guess to make sense. */
 type Premise = 'fault' | 'restart' | 'leader' | 'failover';
 
-/** Besides those that hit only links, or pause a process. */
-const withoutRestart = [
+/** Listed by name, because loading the nemesis for their traits would slow down the start of every check. */
+export const withoutRestart = [
+  'partition',
+  'loss',
+  'slow',
+  'delay',
+  'long-delay',
+  'reset',
+  'duplicate',
+  'reorder',
+  'pause',
+  'freeze',
   'clock',
   'monotonic',
   'slow-cpu',
@@ -156,11 +164,6 @@ const withoutRestart = [
   'moved shard',
   'group left',
 ];
-
-function mayRestart(fault: string): boolean {
-  const traits = faultTraits(fault);
-  return !hitsOnlyLinks(traits) && traits.effect !== 'pauses' && !withoutRestart.includes(fault);
-}
 
 /** False only if the run rules it out. Imported histories record neither faults nor leaders. */
 function mayHave(premise: Premise, run: TestRun, counterexample: Counterexample): boolean {
@@ -186,7 +189,7 @@ function mayHave(premise: Premise, run: TestRun, counterexample: Counterexample)
   );
   return begun.some(
     ({ band, index }) =>
-      mayRestart(band?.name ?? '') && !unrelated.some(({ startIndex }) => startIndex === index),
+      !withoutRestart.includes(band?.name ?? '') && !unrelated.some(({ startIndex }) => startIndex === index),
   );
 }
 

@@ -5,6 +5,7 @@ import type { Counterexample } from '../../checkers/counterexample.ts';
 import { maxOf } from '../../checkers/extremes.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
+import { invocationsOn } from '../../checkers/history/operation-kinds.ts';
 import { canonicalJson, type Json, sameValue } from '../../checkers/json.ts';
 
 export interface OpenWriter {
@@ -43,9 +44,8 @@ export function writersOf(
     Math.max(0, maxOf(readers.map(({ operation }) => operation.completedAt))),
   );
   const writers = new Map<number, readonly Operation[]>();
-  for (let index = 0; index < last; index++) {
-    if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
-    if (key !== undefined && history.key(index) !== key) continue;
+  for (const index of invocationsOn(history, key)) {
+    if (index >= last) break;
     const written = writtenBy(history.f(index), history.value(index));
     if (written === undefined) continue;
     const text = canonicalJson(written);

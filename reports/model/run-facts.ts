@@ -1,10 +1,13 @@
-// Counts the operations of a history by function, outcome, error and key, in one pass.
+// Counts the operations of a history by function, outcome, error and key.
 
-import { FAIL, INFO, INVOKE, NEMESIS } from '../../checkers/history/columns.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { OpType } from '../../checkers/history/operation.ts';
-import { ABSENT } from '../../checkers/history/value-dictionary.ts';
-import { isJsonObject } from '../../checkers/json.ts';
+import {
+  countInvocations,
+  invocationsWhere,
+  operationKinds,
+} from '../../checkers/history/operation-kinds.ts';
+import { isJsonObject, type Json } from '../../checkers/json.ts';
 import { traitsOf } from '../../harness/core/environment-traits.ts';
 import { groupBy } from '../../harness/core/group-by.ts';
 
@@ -54,53 +57,52 @@ export function isSimulated({ plan }: { readonly plan: { readonly environment: s
   return traitsOf(plan.environment).hasVirtualTime;
 }
 
+/** What takes a pass over all operations is computed on first use, because a verdict in the terminal needs little of it. */
 export function runFacts(history: History): RunFacts {
-  const { columns, dictionary } = history.raw;
-  const { type, process, partner, f, key, time } = columns;
-  // Counts by the code of the outcome, for functions and keys by their numbers.
-  const outcomes = [0, 0, 0, 0];
-  const byFunction = new Map<number, number[]>();
-  const byKey = new Map<number, { readonly from: number; to: number; readonly counts: number[] }>();
-  const errors = new Map<string, ErrorCount>();
-  const invocations = new Int32Array(type.length);
-  let operations = 0;
-  for (let index = 0; index < type.length; index++) {
-    if (type[index] !== INVOKE || process[index] === NEMESIS) continue;
-    invocations[operations++] = index;
-    const completion = partner[index]!;
-    const outcome = completion === ABSENT ? INFO : type[completion]!;
-    outcomes[outcome]!++;
-    let counts = byFunction.get(f[index]!);
-    if (counts === undefined) byFunction.set(f[index]!, (counts = [0, 0, 0, 0]));
-    counts[outcome]!++;
-    if (key[index] !== ABSENT) {
-      let own = byKey.get(key[index]!);
-      if (own === undefined)
-        byKey.set(key[index]!, (own = { from: time[index]!, to: 0, counts: [0, 0, 0, 0] }));
-      own.counts[outcome]!++;
-      own.to = time[completion === ABSENT ? index : completion]!;
-    }
-    if (outcome === FAIL || outcome === INFO) countError(errors, history, index);
+  const outcomes = noOutcomes();
+  const byFunction = new Map<string, OutcomeCounts>();
+  for (const { f, outcome, count } of operationKinds(history)) {
+    const own = byFunction.get(f) ?? noOutcomes();
+    byFunction.set(f, own);
+    own[outcome] += count;
+    outcomes[outcome] += count;
   }
-  const nameOf = (number: number): string => dictionary.get(number) as string;
+  let invocations: Int32Array | undefined;
+  let byKey: readonly KeyCounts[] | undefined;
+  let errors: readonly ErrorCount[] | undefined;
   return {
-    operations,
-    outcomes: outcomeCounts(outcomes),
-    byFunction: new Map([...byFunction].map(([name, counts]) => [nameOf(name), outcomeCounts(counts)])),
-    byKey: [...byKey].map(([name, { from, to, counts }]) => ({
-      key: nameOf(name),
-      from,
-      to,
-      ...outcomeCounts(counts),
-    })),
-    errors: [...errors.values()].sort((a, b) => b.count - a.count),
-    invocations: invocations.slice(0, operations),
-    end: time.at(-1) ?? 0,
+    operations: countInvocations(history),
+    outcomes,
+    byFunction,
+    get invocations() {
+      return (invocations ??= invocationsWhere(history, () => true));
+    },
+    get byKey() {
+      return (byKey ??= countByKey(history, this.invocations));
+    },
+    get errors() {
+      return (errors ??= countErrors(history));
+    },
+    end: history.time(history.length - 1),
   };
 }
 
-function outcomeCounts([, ok = 0, fail = 0, info = 0]: readonly number[]): OutcomeCounts {
-  return { ok, fail, info };
+function noOutcomes(): OutcomeCounts {
+  return { ok: 0, fail: 0, info: 0 };
+}
+
+function countByKey(history: History, invocations: Int32Array): KeyCounts[] {
+  const byKey = new Map<string, KeyCounts>();
+  for (const index of invocations) {
+    const key = history.key(index);
+    if (key === undefined) continue;
+    const completion = history.partner(index);
+    let own = byKey.get(key);
+    if (own === undefined) byKey.set(key, (own = { key, from: history.time(index), to: 0, ...noOutcomes() }));
+    own[outcomeAt(history, completion)]++;
+    own.to = history.time(completion === -1 ? index : completion);
+  }
+  return [...byKey.values()];
 }
 
 /** The outcome of an operation by the index of its completion, which is -1 if there is none. */
@@ -116,8 +118,7 @@ function messagePattern(message: string): string {
 }
 
 /** The reasons of a call that every node refused, if they differ. The rarest comes first, since the leader is one node. */
-function refusalsAt(history: History, completion: number): string | undefined {
-  const refusals = history.raw.ext.get(completion)?.['refusals'];
+function refusalsIn(refusals: Json | undefined): string | undefined {
   if (!isJsonObject(refusals)) return undefined;
   const byReason = groupBy(Object.keys(refusals).toSorted(), (node) => refusals[node]);
   return [...byReason]
@@ -126,16 +127,22 @@ function refusalsAt(history: History, completion: number): string | undefined {
     .join('; ');
 }
 
-function countError(errors: Map<string, ErrorCount>, history: History, index: number): void {
-  const [f, completion] = [history.f(index), history.partner(index)];
-  const outcome = outcomeAt(history, completion) === 'fail' ? 'fail' : 'info';
-  const error = completion === -1 ? undefined : history.error(completion);
-  const code = completion === -1 ? 'no completion recorded' : (error?.code ?? 'no code');
-  const message = refusalsAt(history, completion) ?? error?.message ?? '';
-  const name = `${outcome} ${f} ${code} ${messagePattern(message)}`;
-  const known = errors.get(name);
-  if (known !== undefined) known.count++;
-  else errors.set(name, { f, outcome, code, count: 1, ...(message !== '' && { example: message }) });
+function countErrors(history: History): ErrorCount[] {
+  const { ext } = history.raw;
+  const errors = new Map<string, ErrorCount>();
+  for (const index of invocationsWhere(history, ({ outcome }) => outcome !== 'ok')) {
+    const f = history.f(index);
+    const completion = history.partner(index);
+    const outcome = outcomeAt(history, completion) === 'fail' ? 'fail' : 'info';
+    const error = completion === -1 ? undefined : history.error(completion);
+    const code = completion === -1 ? 'no completion recorded' : (error?.code ?? 'no code');
+    const message = refusalsIn(ext.get(completion)?.['refusals']) ?? error?.message ?? '';
+    const name = `${outcome} ${f} ${code} ${message && messagePattern(message)}`;
+    const known = errors.get(name);
+    if (known !== undefined) known.count++;
+    else errors.set(name, { f, outcome, code, count: 1, ...(message !== '' && { example: message }) });
+  }
+  return [...errors.values()].sort((a, b) => b.count - a.count);
 }
 
 /** The share of ok operations, and the median number of operations per key. */

@@ -1,16 +1,16 @@
 // Everything that a run's reports say beside the answer, sorted into warnings and details.
 
+import { countInvocations, countOperationsWhere } from '../../checkers/history/operation-kinds.ts';
 import { ignoredIn, ignoredLine } from '../../checkers/ignored.ts';
 import { levelOfGap, type Remark, textsAt } from '../../checkers/remark.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { levelOf } from '../../harness/run/verdict/excuses.ts';
 import { idleNodesWords } from '../../harness/run/verdict/idle-nodes.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
-import { answerTimes } from './availability.ts';
 import { asSentence } from './describe-violation.ts';
 import { excusedWarnings, uncheckedEvents, uncheckedLine } from './excused-events.ts';
 import { faultActions, faultTotals } from './fault-history.ts';
-import { isImported, runFacts } from './run-facts.ts';
+import { isImported } from './run-facts.ts';
 import { thinEvidenceText } from './thin-evidence.ts';
 import { unconnectedNodes } from './unconnected-nodes.ts';
 
@@ -79,8 +79,11 @@ function unappliedFaults({ plan, history }: TestRun): readonly string[] {
 
 function thinEvidence({ verdict, history }: TestRun): readonly string[] {
   if (verdict.conclusion !== 'valid') return [];
-  const facts = runFacts(history);
-  const text = thinEvidenceText(answerTimes(history, facts).length, facts.operations);
+  const answers = countOperationsWhere(
+    history,
+    ({ outcome, found }) => outcome === 'ok' || found !== undefined,
+  );
+  const text = thinEvidenceText(answers, countInvocations(history));
   return text === undefined ? [] : [`${text}, so the verdict rests on little evidence`];
 }
 

@@ -1,8 +1,8 @@
 // Some clients record an absent key as a value, such as Go's empty string or Redis's `(nil)`.
 
 import { phases } from '../../faults/fault-spans.ts';
-import { typeCode } from '../../history/columns.ts';
 import type { History } from '../../history/history.ts';
+import { completionsWhere } from '../../history/operation-kinds.ts';
 import { isJsonObject, type Json } from '../../json.ts';
 import { quoted } from '../../json-errors.ts';
 import type { CallReader } from './known-calls.ts';
@@ -36,12 +36,12 @@ export function absenceMarkers(f: string): CallReader {
 
 /** By completion: the marker that it returned, alone or as the member `value`. */
 function markedReads(history: History, f: string): ReadonlyMap<number, string> {
-  const { columns, dictionary } = history.raw;
-  const query = dictionary.intern(f);
+  const ends = completionsWhere(
+    history,
+    (kind) => kind.f === f && kind.outcome === 'ok' && (kind.result === 'string' || kind.result === 'object'),
+  );
   const found = new Map<number, string>();
-  for (let end = 0; end < history.length; end++) {
-    // Negative numbers stand for small integers and for no value.
-    if (columns.f[end] !== query || columns.type[end] !== typeCode.ok || columns.value[end]! < 0) continue;
+  for (const end of ends) {
     const result = history.value(end);
     const value = f === 'get' && isJsonObject(result) ? result['value'] : result;
     if (typeof value === 'string' && markers.test(value)) found.set(end, value);

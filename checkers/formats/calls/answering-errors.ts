@@ -1,7 +1,6 @@
 // Many clients throw when a key is absent or a queue is empty. Such an error is the store's answer, and may be a wrong one.
 
 import { phases } from '../../faults/fault-spans.ts';
-import { FAIL, INFO } from '../../history/columns.ts';
 import {
   type ErrorMeaning,
   errorText,
@@ -11,6 +10,7 @@ import {
 } from '../../history/error-meanings.ts';
 import type { History } from '../../history/history.ts';
 import type { OpError } from '../../history/operation.ts';
+import { completionsWhere } from '../../history/operation-kinds.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
 import { errorSubject } from '../../readings/error-subject.ts';
@@ -115,10 +115,7 @@ export function absentUpdates(
 /** By completion: why a call of `f` did not succeed. */
 function errorsOf(history: History, f: string): ReadonlyMap<number, OpError> {
   const errors = new Map<number, OpError>();
-  const { type } = history.raw.columns;
-  for (let index = 0; index < history.length; index++) {
-    if (type[index] !== FAIL && type[index] !== INFO) continue;
-    if (history.f(index) !== f || history.isNemesis(index)) continue;
+  for (const index of completionsWhere(history, (kind) => kind.f === f && kind.outcome !== 'ok')) {
     const error = history.error(index) ?? errorElsewhere(history, index);
     if (error !== undefined) errors.set(index, error);
   }
@@ -132,6 +129,7 @@ const errorFields =
 function errorElsewhere(history: History, completion: number): OpError | undefined {
   const { columns, ext } = history.raw;
   const hasResult = columns.value[completion] !== columns.value[history.partner(completion)];
+  if (!hasResult && !ext.has(completion)) return undefined;
   const fields = Object.entries(ext.get(completion) ?? {}).filter(([name]) =>
     errorFields.test(plainName(name)),
   );

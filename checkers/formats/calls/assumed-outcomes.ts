@@ -1,9 +1,9 @@
 // No table knows every error that leaves a write's outcome open, so the user can name any error of the file.
 
-import { FAIL } from '../../history/columns.ts';
 import type { History } from '../../history/history.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
 import type { OpError } from '../../history/operation.ts';
+import { completionsWhere } from '../../history/operation-kinds.ts';
 import { isRead } from '../../history/reads.ts';
 import { errorSubject } from '../../readings/error-subject.ts';
 import { type Answers, nameOf, type QuestionId } from '../../readings/questions.ts';
@@ -29,13 +29,10 @@ export function failedWrite(history: History, end: number, answers: Answers): Fa
 }
 
 export function failedWrites(history: History, answers: Answers): FailedWrite[] {
-  const { type } = history.raw.columns;
-  const failed: FailedWrite[] = [];
-  for (let end = 0; end < type.length; end++) {
-    if (type[end] === FAIL && !history.isNemesis(end) && !isRead(history.op(history.partner(end))))
-      failed.push(failedWrite(history, end, answers));
-  }
-  return failed;
+  const ends = completionsWhere(history, ({ outcome }) => outcome === 'fail');
+  return [...ends]
+    .filter((end) => !isRead({ f: history.f(end), value: history.value(history.partner(end)) ?? null }))
+    .map((end) => failedWrite(history, end, answers));
 }
 
 /** Applies each answer `indefinite:ERROR`. */

@@ -1,3 +1,4 @@
+import { invocationsWhere } from '../../history/operation-kinds.ts';
 import { isInteger } from '../../objects/counter/amount.ts';
 import type { CallReader } from './known-calls.ts';
 
@@ -14,9 +15,11 @@ export const counterAmounts: CallReader = (loaded) => {
     const sign = signs[history.f(index)];
     return sign === undefined || !isInteger(value) ? undefined : sign * value;
   };
-  const isAmount = (_: unknown, index: number): boolean =>
-    history.type(index) === 'invoke' && !history.isNemesis(index) && amountAt(index) !== undefined;
-  if (format === 'csv' || !history.raw.columns.f.some(isAmount)) return loaded;
+  const steps = invocationsWhere(
+    history,
+    ({ f, argument }) => Object.hasOwn(signs, f) && argument !== 'absent',
+  );
+  if (format === 'csv' || steps.every((index) => amountAt(index) === undefined)) return loaded;
   const changed = history.changed((op) => {
     const invocation = op.type === 'invoke' ? op.index : history.partner(op.index);
     const amount = amountAt(invocation);

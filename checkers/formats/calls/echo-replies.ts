@@ -1,3 +1,4 @@
+import { hasOperation, isComposite } from '../../history/operation-kinds.ts';
 import { sameValue } from '../../json.ts';
 import { membersOf } from '../../objects/map/map-members.ts';
 import type { CallReader } from './known-calls.ts';
@@ -8,6 +9,7 @@ import type { CallReader } from './known-calls.ts';
  */
 export const echoReplies: CallReader = (loaded) => {
   const { history } = loaded;
+  if (!hasOperation(history, ({ result, isEcho }) => isComposite(result) && !isEcho)) return loaded;
   const changed = history.changed((op) => {
     if (op.type !== 'ok' || sameValue(op.value, history.value(history.partner(op.index)))) return op;
     const echo = membersOf(op.value)?.find(([name]) => name === 'echo' || name === ':echo');

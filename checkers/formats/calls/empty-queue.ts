@@ -1,3 +1,4 @@
+import { completionsWhere } from '../../history/operation-kinds.ts';
 import { sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { readableJson } from '../../readable-json.ts';
@@ -10,8 +11,11 @@ const removalFunctions = new Set(['dequeue', 'drain']);
 export const emptyQueue: CallReader = (loaded) => {
   const { history } = loaded;
   const marked: number[] = [];
-  for (let index = 0; index < history.length; index++) {
-    if (history.type(index) !== 'ok' || !removalFunctions.has(history.f(index))) continue;
+  const ends = completionsWhere(
+    history,
+    ({ f, outcome, result }) => removalFunctions.has(f) && outcome === 'ok' && result === 'string',
+  );
+  for (const index of ends) {
     const value = history.value(index);
     // JSON keywords have no colon. A drain returns a list, so a string that it returns must be a keyword.
     const name =

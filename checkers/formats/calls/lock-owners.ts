@@ -1,5 +1,6 @@
 import { type History, HistoryError } from '../../history/history.ts';
 import type { Op, Process } from '../../history/operation.ts';
+import { hasOperation } from '../../history/operation-kinds.ts';
 import { canonicalJson, type Json, sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { membersOf } from '../../objects/map/map-members.ts';
@@ -18,6 +19,7 @@ const minRequestIds = 3;
  */
 export const lockOwners: CallReader = (loaded) => {
   const { history, notes } = loaded;
+  if (!hasOperation(history, ({ f }) => functions.has(f))) return loaded;
   const calls = history.opsWhere(({ f }) => functions.has(f));
   const replies = calls.filter(({ type, value }) => type === 'ok' && membersOf(value) !== undefined);
   if (replies.length === 0 && !haveRequestIds(calls)) return loaded;

@@ -1,6 +1,14 @@
 import type { History } from '../../history/history.ts';
 import { isPair } from '../../history/keys.ts';
 import type { Op } from '../../history/operation.ts';
+import {
+  completionsWhere,
+  hasOperation,
+  invocationsWhere,
+  isNil,
+  type ValueForm,
+} from '../../history/operation-kinds.ts';
+import type { Json } from '../../json.ts';
 import type { CallReader } from './known-calls.ts';
 
 /**
@@ -10,20 +18,24 @@ import type { CallReader } from './known-calls.ts';
  */
 export const nullKeys: CallReader = (loaded, { nilReads, deletesWriteNull }) => {
   const { history, format, notes } = loaded;
-  const hasNullCas = someCall(history, 'cas', (value) => isPair(value) && value.includes(null));
-  const hasDelete = someCall(history, 'delete', isNil);
+  const hasNullCas = someCas(history, (pair) => pair.includes(null));
+  const hasDelete = hasCall(history, 'delete', isNil);
   // If no write has a value, the values are probably in another field.
   const hasNilWrite =
-    someCall(history, 'write', (value) => value === undefined) &&
-    (someCall(history, 'write', (value) => value !== undefined) || someCall(history, 'cas', isPair));
+    hasCall(history, 'write', (form) => form === 'absent') &&
+    (hasCall(history, 'write', (form) => form !== 'absent') ||
+      hasCall(history, 'cas', (form) => form === 'naturals') ||
+      someCas(history, () => true));
   if (!hasNullCas && !hasDelete && !hasNilWrite) return loaded;
-  const storesNull = casStoresNull(history) || someCall(history, 'write', (value) => value === null);
+  const storesNull = casStoresNull(history) || hasCall(history, 'write', (form) => form === 'null');
   if (!hasNullCas && !hasNilWrite && !storesNull && deletesWriteNull !== true)
-    return { ...loaded, history: history.changed(withoutNull) };
+    return { ...loaded, history: withoutNulls(history) };
   if (format === 'jsonl' && storesNull && readsAbsent(history)) return loaded;
   const isDeletion = ({ type, f, index }: Op): boolean => {
     const argument = history.value(type === 'invoke' ? index : history.partner(index));
-    return f === 'delete' ? isNil(argument) : f === 'write' && hasNilWrite && argument === undefined;
+    return f === 'delete'
+      ? (argument ?? null) === null
+      : f === 'write' && hasNilWrite && argument === undefined;
   };
   const withNull = (op: Op): Op => ({
     ...op,
@@ -47,40 +59,38 @@ export const nullKeys: CallReader = (loaded, { nilReads, deletesWriteNull }) => 
 };
 
 /** The result of a delete is an acknowledgement, which has been checked already. */
-function withoutNull({ value, found, ...op }: Op): Op {
-  const isAcknowledgement = op.f === 'delete' && op.type !== 'invoke';
-  return {
-    ...op,
-    ...(value !== undefined && value !== null && !isAcknowledgement && { value }),
-    ...(found && { found: isNil(found.value) ? {} : found }),
-  };
-}
-
-function isNil(value: Op['value']): boolean {
-  return (value ?? null) === null;
+function withoutNulls(history: History): History {
+  const withoutValue = [
+    ...invocationsWhere(history, ({ argument }) => argument === 'null'),
+    ...completionsWhere(
+      history,
+      ({ f, result }) => result === 'null' || (f === 'delete' && result !== 'absent'),
+    ),
+  ];
+  return history
+    .withoutValues(withoutValue)
+    .findingNothing(completionsWhere(history, ({ found }) => found === 'null'));
 }
 
 export function casStoresNull(history: History): boolean {
-  return someCall(history, 'cas', (value) => isPair(value) && value[1] === null);
+  return someCas(history, ([, to]) => to === null);
 }
 
 function readsAbsent(history: History): boolean {
-  return (
-    history.opsWhere(({ type, f, value }) => type === 'ok' && f === 'read' && value === undefined).length > 0
+  return hasOperation(
+    history,
+    ({ f, outcome, result }) => f === 'read' && outcome === 'ok' && result === 'absent',
   );
 }
 
-function someCall(history: History, f: string, test: (value: Op['value']) => boolean): boolean {
-  const { columns, dictionary } = history.raw;
-  const number = dictionary.intern(f);
-  return (
-    columns.f.includes(number) &&
-    columns.f.some(
-      (name, index) =>
-        name === number &&
-        history.type(index) === 'invoke' &&
-        !history.isNemesis(index) &&
-        test(history.value(index)),
-    )
-  );
+function hasCall(history: History, f: string, test: (argument: ValueForm) => boolean): boolean {
+  return hasOperation(history, (kind) => kind.f === f && test(kind.argument));
+}
+
+/** Leaves out pairs of natural numbers. */
+function someCas(history: History, test: (pair: readonly Json[]) => boolean): boolean {
+  return invocationsWhere(history, ({ f, argument }) => f === 'cas' && argument === 'array').some((id) => {
+    const value = history.value(id);
+    return isPair(value) && test(value);
+  });
 }

@@ -1,5 +1,5 @@
 import { type History, HistoryError } from '../../history/history.ts';
-import { ABSENT } from '../../history/value-dictionary.ts';
+import { completionsWhere, isNil } from '../../history/operation-kinds.ts';
 import { IgnoredCounts } from '../../ignored.ts';
 import { type Json, sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
@@ -12,10 +12,20 @@ import type { CallReader } from './known-calls.ts';
  */
 export const storedValues: CallReader = (loaded) => {
   const { history, notes } = loaded;
-  const writes = completedDifferently(history);
+  const writes = [
+    ...completionsWhere(
+      history,
+      ({ f, outcome, result, isEcho }) => f === 'write' && outcome === 'ok' && result !== 'absent' && !isEcho,
+    ),
+  ];
   const [first] = writes;
   if (first === undefined) return loaded;
-  const reads = completionsOf(history, 'read').filter((index) => (history.value(index) ?? null) !== null);
+  const reads = [
+    ...completionsWhere(
+      history,
+      ({ f, outcome, result }) => f === 'read' && outcome === 'ok' && !isNil(result),
+    ),
+  ];
   const [argument, stored] = [history.value(history.partner(first)), history.value(first) as Json];
   const member = Object.keys(Object(stored)).find((name) => sameValue(memberOf(stored, name), argument));
   const hasMember = (index: number): boolean => memberOf(history.value(index), member ?? '') !== undefined;
@@ -64,25 +74,6 @@ function rejectAmbiguousValues(history: History, writes: readonly number[], read
     write,
     `a write of ${textOf(argument)} returned ${textOf(stored)}, which was later read, so the stored value is ambiguous; record the same value in the write's invocation and completion`,
   );
-}
-
-/** The completions of writes whose value differs from the invocation's. */
-function completedDifferently(history: History): number[] {
-  const { value } = history.raw.columns;
-  return completionsOf(history, 'write').filter(
-    (index) => value[index] !== ABSENT && value[index] !== value[history.partner(index)],
-  );
-}
-
-function completionsOf(history: History, f: string): number[] {
-  const { columns, dictionary } = history.raw;
-  const number = dictionary.intern(f);
-  const found: number[] = [];
-  for (let index = 0; index < history.length; index++) {
-    if (columns.f[index] === number && history.type(index) === 'ok' && !history.isNemesis(index))
-      found.push(index);
-  }
-  return found;
 }
 
 function memberOf(value: Json | undefined, name: string): Json | undefined {

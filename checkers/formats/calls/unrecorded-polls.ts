@@ -1,6 +1,7 @@
 // A successful poll without a result may have been empty, or its recorder may have dropped the records.
 
 import { phases } from '../../faults/fault-spans.ts';
+import { completionsWhere } from '../../history/operation-kinds.ts';
 import { IgnoredCounts } from '../../ignored.ts';
 import { hasMicroOps } from '../../objects/log/log-calls.ts';
 import type { CallReader } from './known-calls.ts';
@@ -8,8 +9,7 @@ import type { CallReader } from './known-calls.ts';
 export const unrecordedPolls: CallReader = (loaded, { reading }) => {
   const { history } = loaded;
   const polls: number[] = [];
-  for (let index = 0; index < history.length; index++) {
-    if (history.type(index) !== 'ok' || history.f(index) !== 'poll' || history.isNemesis(index)) continue;
+  for (const index of completionsWhere(history, ({ f, outcome }) => f === 'poll' && outcome === 'ok')) {
     const value = history.value(index);
     const results = hasMicroOps(value) ? value.map(([, records]) => records) : [value];
     if (results.every((result) => result === undefined || result === null)) polls.push(index);

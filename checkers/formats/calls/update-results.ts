@@ -2,6 +2,7 @@
 // rejects results that it does not understand.
 
 import { type History, HistoryError } from '../../history/history.ts';
+import { completionsWhere, isNil, type OperationKind } from '../../history/operation-kinds.ts';
 import { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { textOf } from '../rules/versioned-values.ts';
@@ -40,18 +41,16 @@ function findDeclined(
   { canDecline, isModeled, hint }: UpdateRule,
   ignored: IgnoredCounts,
 ): number[] {
-  const { columns, dictionary } = history.raw;
-  const name = dictionary.intern(f);
+  const isDone = (kind: OperationKind): boolean => kind.f === f && kind.outcome === 'ok';
   const declined: number[] = [];
-  let [acknowledged, silent] = [-1, -1];
-  for (let index = 0; index < history.length; index++) {
-    if (columns.f[index] !== name || history.type(index) !== 'ok' || history.isNemesis(index)) continue;
-    const result = history.value(index) ?? null;
-    if (result === null && silent === -1) silent = index;
-    const invocation = history.partner(index);
-    if (result === null || columns.value[index] === columns.value[invocation] || isModeled?.(result) === true)
-      continue;
-    const argument = history.value(invocation);
+  let acknowledged = -1;
+  for (const index of completionsWhere(
+    history,
+    (kind) => isDone(kind) && !isNil(kind.result) && !kind.isEcho,
+  )) {
+    const result = history.value(index) as Json;
+    if (isModeled?.(result) === true) continue;
+    const argument = history.value(history.partner(index));
     const kind = classifyResult(f, argument, result);
     for (const member of unusedMembers(argument, result)) ignored.add('member', member);
     if (kind === 'acknowledged' && typeof result !== 'object') acknowledged = index;
@@ -65,7 +64,9 @@ function findDeclined(
     }
   }
   // Redis answers SET NX with OK or nil.
-  if (acknowledged !== -1 && silent !== -1) {
+  const [silent] =
+    acknowledged === -1 ? [] : completionsWhere(history, (kind) => isDone(kind) && isNil(kind.result));
+  if (silent !== undefined) {
     const other = textOf(history.value(acknowledged));
     throw new HistoryError(
       silent,

@@ -2,6 +2,12 @@
 // look like a value that no client wrote, and a wrapped condition would not be checked. Such files are rejected.
 
 import { type History, HistoryError } from '../../history/history.ts';
+import {
+  completionsWhere,
+  invocationsWhere,
+  isComposite,
+  type ValueForm,
+} from '../../history/operation-kinds.ts';
 import { IgnoredCounts } from '../../ignored.ts';
 import { canonicalJson, isJsonObject, type Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
@@ -105,14 +111,18 @@ function eventsOf(
   functions: readonly string[],
   matches?: (value: Json) => boolean,
 ): Events {
-  const { columns, dictionary } = history.raw;
-  const numbers = functions.map((f) => dictionary.intern(f));
+  const isWanted = (f: string, form: ValueForm): boolean =>
+    // `matches` looks only for wrappers.
+    functions.includes(f) && (matches === undefined || isComposite(form) || form === 'boolean');
+  const indexes =
+    type === 'invoke'
+      ? invocationsWhere(history, ({ f, argument }) => isWanted(f, argument))
+      : completionsWhere(history, ({ f, outcome, result }) => outcome === 'ok' && isWanted(f, result));
+  const { columns } = history.raw;
   const events = new Map<number, readonly [number, Json]>();
-  for (let index = 0; index < history.length; index++) {
+  for (const index of indexes) {
     const number = columns.value[index] as number;
-    // Only small integers have negative numbers, and `matches` looks for objects.
-    if ((number < 0 && matches !== undefined) || !numbers.includes(columns.f[index] as number)) continue;
-    if (history.type(index) !== type || history.isNemesis(index) || events.has(number)) continue;
+    if (events.has(number)) continue;
     const value = history.value(index);
     if (value !== undefined && matches?.(value) !== false) events.set(number, [index, value]);
   }

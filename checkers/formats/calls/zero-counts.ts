@@ -1,6 +1,7 @@
 // Databases acknowledge an update that matched nothing, and say so only in a count such as `matchedCount: 0`.
 
 import type { History } from '../../history/history.ts';
+import { completionsWhere, isComposite } from '../../history/operation-kinds.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { membersOf } from '../../objects/map/map-members.ts';
@@ -69,19 +70,20 @@ function isInsertion(f: string, countName = ''): boolean {
 
 /** The successful updates whose counts are all zero. */
 function findZeroCounts(history: History): readonly ZeroCount[] {
-  const { columns, dictionary, ext } = history.raw;
-  const functions = new Set(updates.map((f) => dictionary.intern(f)));
+  const { columns, ext } = history.raw;
   const kinds = new Map<string, CountKind>();
   const isCount = ([name, value]: readonly [string, Json]): boolean => {
     if (!kinds.has(name)) kinds.set(name, kindOf(name));
     return value !== null && kinds.get(name) !== 'none';
   };
   const found: ZeroCount[] = [];
-  for (let index = 0; index < history.length; index++) {
-    const hasResult =
-      columns.value[index]! >= 0 && columns.value[index] !== columns.value[history.partner(index)];
-    if ((!hasResult && ext.size === 0) || history.type(index) !== 'ok') continue;
-    if (!functions.has(columns.f[index]!) || history.isNemesis(index)) continue;
+  const ends = completionsWhere(
+    history,
+    ({ f, outcome, result, isEcho }) =>
+      outcome === 'ok' && updates.includes(f) && (ext.size > 0 || (isComposite(result) && !isEcho)),
+  );
+  for (const index of ends) {
+    const hasResult = columns.value[index] !== columns.value[history.partner(index)];
     const members = (hasResult && membersOf(history.value(index))) || [];
     // Beside an operation, `n` or `count` more often numbers it.
     const fields = Object.entries(ext.get(index) ?? {}).filter(([name]) => name !== 'n' && name !== 'count');

@@ -23,7 +23,8 @@ export class KnownWords {
   /** The index of the word at `at`, or -1. `likely` is compared first. */
   find(view: DataView, at: number, likely: number): number {
     if (at + 8 > view.byteLength) return -1;
-    const [first, next] = [view.getInt32(at, true), view.getInt32(at + 4, true)];
+    const first = view.getInt32(at, true);
+    const next = view.getInt32(at + 4, true);
     const bytes = this.#bytes;
     const size = this.lengths.length;
     for (let tried = 0, word = likely; tried < size; tried++, word++) {

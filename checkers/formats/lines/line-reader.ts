@@ -1,5 +1,6 @@
 // The fast path for typical ops in JSON, EDN and Jepsen logs. It appends them to a history without allocating an object or
 // a string per op, which is many times faster than parsing. Other lines fall back on a slower reader, which reports errors.
+// The hot functions destructure no arrays, which is slow until V8 has optimized them, and slows that too.
 
 import { Buffer } from 'node:buffer';
 import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
@@ -100,8 +101,18 @@ export class LineReader {
     this.#at = start;
     if (isEdn && bytes[start] === hash) this.#skipTag(bytes);
     if (bytes[this.#at++] !== openBrace) return FALLBACK;
-    let [seen, field, index, type, process, time] = [0, -1, -1, 0, FALLBACK, -1];
-    let [f, key, value, node, error, found] = [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, UNSEEN];
+    let seen = 0;
+    let field = -1;
+    let index = -1;
+    let type = 0;
+    let process = FALLBACK;
+    let time = -1;
+    let f = ABSENT;
+    let key = ABSENT;
+    let value = ABSENT;
+    let node = ABSENT;
+    let error = ABSENT;
+    let found = UNSEEN;
     for (;;) {
       if (bytes[this.#at] === space) this.#at++;
       field = this.#word(bytes, view, this.#fields, field + 1);
@@ -312,7 +323,9 @@ export class LineReader {
     // EDN marks strings that look like keywords.
     if (this.#isEdn && bytes[start] === colon) return FALLBACK;
     let at = start;
-    let [a, b, c] = [0, 0, 0];
+    let a = 0;
+    let b = 0;
+    let c = 0;
     for (let byte = bytes[at]!; byte !== quote; byte = bytes[++at]!) {
       if (byte < space || byte === backslash) return FALLBACK;
       c = (c << 8) | (b >>> 24);

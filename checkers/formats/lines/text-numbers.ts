@@ -17,7 +17,9 @@ export class TextNumbers {
   }
 
   of(bytes: Buffer, start: number, end: number): number {
-    let [a, b, c] = [0, 0, 0];
+    let a = 0;
+    let b = 0;
+    let c = 0;
     for (let at = start; at < end; at++) {
       c = (c << 8) | (b >>> 24);
       b = (b << 8) | (a >>> 24);

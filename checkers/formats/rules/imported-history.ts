@@ -2,11 +2,11 @@
 // if it is unambiguous. Contradictions are errors with a location, and a history that cannot be checked gets an
 // `ambiguity`.
 
-import { INVOKE, NEMESIS } from '../../history/columns.ts';
 import { type History, HistoryBuilder, HistoryError, type NewOp } from '../../history/history.ts';
 import { FormatError, HistoryFileError, type Place } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
 import { splitKeys } from '../../history/keys.ts';
+import { hasOperation, invocationsWhere } from '../../history/operation-kinds.ts';
 import { ProcessRenumbering } from '../../history/process-lives.ts';
 import { NO_PAIR } from '../../history/value-dictionary.ts';
 import { IgnoredCounts } from '../../ignored.ts';
@@ -275,7 +275,7 @@ export class ImportedHistory {
     for (const [name, places] of this.#uninvoked) {
       if (this.renumbering.names.has(name)) continue;
       for (const [f, place] of places) {
-        if (!otherFunctions.has(f) && firstCall(history, f, () => true) !== undefined)
+        if (!otherFunctions.has(f) && hasOperation(history, (kind) => kind.f === f))
           throw this.error(
             `process ${quoted(name)} completes ${bare(f)} without invoking it; every completion needs an invocation before it`,
             place,
@@ -372,16 +372,10 @@ function firstKeyedRead(history: History): number | undefined {
   });
 }
 
-/** The index of the first client invocation of `f` whose value (a dictionary number) satisfies `test`. */
+/** The first invocation of `f` whose value, a dictionary number, is an array that may contain nil and satisfies `test`. */
 function firstCall(history: History, f: string, test: (value: number) => boolean): number | undefined {
-  const { columns, dictionary } = history.raw;
-  const name = dictionary.intern(f);
-  const index = columns.f.findIndex(
-    (each, at) =>
-      each === name &&
-      columns.type[at] === INVOKE &&
-      columns.process[at] !== NEMESIS &&
-      test(columns.value[at]!),
+  const { value } = history.raw.columns;
+  return invocationsWhere(history, (kind) => kind.f === f && kind.argument === 'array').find((id) =>
+    test(value[id]!),
   );
-  return index === -1 ? undefined : index;
 }
