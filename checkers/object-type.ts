@@ -24,10 +24,11 @@ export interface ObjectType {
    */
   readonly monitors?: readonly Algorithm[];
   /**
-   * The same rows with fewer different states and calls, for the general search. They must have the same legal orders.
+   * The same rows with fewer different states and calls, for the general search. They must have the same legal orders. `poll`
+   * throws when the budget has run out.
    * @internal
    */
-  readonly simplify?: (operations: readonly Operation[]) => Subhistory<unknown>;
+  readonly simplify?: (operations: readonly Operation[], poll: () => void) => Subhistory<unknown>;
   /** Explains a counterexample in terms of this object; undefined if it matches no known violation pattern. */
   readonly explain?: <State>(input: ExplanationInput<State>) => Explanation | undefined;
   /** Sets of operation ids. Removing any one of these sets keeps a linearizable history linearizable. */

@@ -154,7 +154,9 @@ it('says that it left out the weaker guarantees of a long history', () => {
     for (const type of ['invoke', 'ok'] as const) builder.append({ process: 0, type, f: 'read', time: i });
   const long = builder.build();
   const found = consistencyReport(long, { model: 'register' }, budget({}));
-  expect(found?.summary).toContain('Weaker guarantees could not be checked, because the history is long');
+  expect(found?.summary).toContain(
+    'Weaker guarantees could not be checked, because the history has more than 250,000 operations',
+  );
   expect(found?.guarantees?.['read-after-write']?.verdict).toBe('unknown');
   const lost = consistencyReport(
     long,

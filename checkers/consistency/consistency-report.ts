@@ -5,9 +5,11 @@ import type { Budget } from '../checker.ts';
 import type { ConsistencyReport } from '../consistency-report.ts';
 import { type FaultBandLike, faultSpans } from '../faults/fault-spans.ts';
 import { nodeFaults } from '../faults/node-faults.ts';
+import { groupedDigits } from '../grouped-digits.ts';
 import { type GuaranteeVerdict, readAfterWrite } from '../guarantees.ts';
 import type { History } from '../history/history.ts';
 import { nodesIn } from '../history/nodes.ts';
+import { countInvocations } from '../history/operation-kinds.ts';
 import { ageStatistics } from './age-statistics.ts';
 import { certainWrites } from './certain-writes.ts';
 import { checkGuarantees, everyVerdict } from './check-guarantees.ts';
@@ -35,10 +37,10 @@ export interface ReportInput extends RecordingSettings {
 }
 
 /** Longer histories would keep the user waiting for seconds. */
-const maxEvents = 500_000;
+const maxOperations = 250_000;
 const tooLong: GuaranteeVerdict = {
   verdict: 'unknown',
-  reason: 'the history is long (--consistency checks one of them)',
+  reason: `the history has more than ${groupedDigits(maxOperations)} operations; use --consistency LEVEL to check one`,
 };
 
 /** Undefined for objects without such guarantees. */
@@ -59,7 +61,7 @@ export function consistencyReport(
   const kind = objectKind(model);
   if (kind === undefined || history.length === 0) return undefined;
   const fate = isLasting ? 'lost' : 'missing';
-  if (history.length > maxEvents) {
+  if (countInvocations(history) > maxOperations) {
     const guarantees = {
       ...everyVerdict(tooLong),
       ...(hasReadAfterWrite(model) && { [readAfterWrite]: tooLong }),

@@ -39,8 +39,12 @@ export function completeModel<State>(custom: CustomModel<State>, defaultName = '
     isKeyedByDefault: custom.keyed === undefined,
     init: () => merge('initialStates' in custom ? initialStatesOf(custom) : [custom.init()]),
     step(state, call, result) {
-      const steps = statesOf(state).flatMap((each) => checkedSteps(model, keyOf, each, call, result));
-      const next = steps.flatMap((step) => (step.ok ? [step.state] : []));
+      // Loops, because `flatMap` takes longer than the step of most models.
+      const steps: Step<unknown>[] = [];
+      for (const each of statesOf(state))
+        for (const step of checkedSteps(model, keyOf, each, call, result)) steps.push(step);
+      const next: unknown[] = [];
+      for (const step of steps) if (step.ok) next.push(step.state);
       if (next.length > 0) return legal(merge(next));
       return illegal(() => {
         const reasons = new Set(steps.flatMap((step) => (step.ok ? [] : reasonOf(step.why))));

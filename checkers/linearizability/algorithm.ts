@@ -7,6 +7,11 @@ export interface Limits {
   readonly budget: Budget;
   /** Give up with cause `limit` after this many configurations. */
   readonly configurations?: number;
+  /**
+   * Each invocation or completion that the search gets past raises that limit by this much.
+   * @internal
+   */
+  readonly configurationsPerEvent?: number;
 }
 
 export interface Algorithm {

@@ -20,7 +20,7 @@ export interface SubhistoryResult extends KeyDecision {
 }
 
 /** `configurations` is the limit for each algorithm in this round. */
-export interface Effort extends Required<Limits> {
+export interface Effort extends Limits {
   /** The only algorithm to use. Absent: all of them. */
   readonly algorithm?: string | undefined;
 }
@@ -34,7 +34,7 @@ export function algorithmNames(model: Pick<Model<unknown>, 'type'>): string[] {
  * Throws if the model throws, or if an algorithm returns an illegal order. Running out of memory is reported in the result.
  */
 export function checkSubhistory<State>(subhistory: Subhistory<State>, effort: Effort): SubhistoryResult {
-  const { configurations, algorithm } = effort;
+  const { configurations = Infinity, configurationsPerEvent = 0, algorithm } = effort;
   const started = performance.now();
   let bytes = 0;
   const budget: Budget = {
@@ -63,7 +63,7 @@ export function checkSubhistory<State>(subhistory: Subhistory<State>, effort: Ef
     algorithm === undefined ? all : all.filter((one) => one.name === algorithm && one.applies(subhistory));
   if (chosen.length === 0) return undecided('limit', `${algorithm} does not apply`);
   try {
-    return toResult(decideKey(subhistory, { budget, configurations }, chosen));
+    return toResult(decideKey(subhistory, { budget, configurations, configurationsPerEvent }, chosen));
   } catch (error) {
     if (!isTooLarge(error)) throw error;
     return undecided('memory', `hit a memory limit (${(error as Error).message})`);

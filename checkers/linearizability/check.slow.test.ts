@@ -177,7 +177,7 @@ describe('golden histories', () => {
     const result = await check(joined(parts), casRegister(), impatient);
     expect(result.validity).toBe('invalid');
     expect(result.summary).toMatch(
-      /value never written on key k0: process 0 read 2, .* \(and key k1 undecided\)$/u,
+      /value never written on key k0: process 0 read 2, .* \(and key k1 left undecided\)$/u,
     );
     expect(result.details).toMatchObject({
       algorithm: 'search and unique-writes',

@@ -2,6 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { budget } from '../checker.ts';
 import { stack } from '../objects/stack/stack-model.ts';
 import { check } from './check.ts';
+import { checkSubhistory } from './check-subhistory.ts';
+import { KeyQueue } from './key-queue.ts';
+import { type Partition, partition } from './partition.ts';
 import { scripted } from './testing/history-script.fixture.ts';
 import { inProcess, isCompiled } from './threads/compiled-check.fixture.ts';
 
@@ -32,10 +35,27 @@ describe('the first violation', { timeout: 120_000 }, () => {
   ])('ends the search of hard keys without a time limit, if it is found %s', async (_, pushes) => {
     const history = scripted([hardKey('h', 1000), hardKey('i', 2000), badKey(pushes)].join('\n'));
     const result = await check(history, stack(), unlimited, { threads: 0 });
-    expect(result.summary).toMatch(/value never pushed on key bad: .* \(and keys h and i undecided\)$/u);
+    expect(result.summary).toMatch(/value never pushed on key bad: .* \(and keys h and i left undecided\)$/u);
     expect(result.counterexamples?.[0]?.operations).toHaveLength(1);
     const cause = 'not searched further after the first violation';
     expect(result.details).toMatchObject({ perKey: [{ key: 'bad' }, { cause }, { cause }] });
+  });
+
+  it('is found in the first turn of a long key that needs the search', async () => {
+    const pairs = Array.from(
+      { length: 4_000 },
+      () => '0 invoke bad: push 1\n0 ok bad: push 1\n0 invoke bad: pop\n0 ok bad: pop 1',
+    );
+    const history = scripted([hardKey('h', 1000), ...pairs, badKey(0)].join('\n'));
+    const queue = new KeyQueue(
+      (partition(history, stack()) as Partition<unknown>).subhistories,
+      unlimited,
+      'search',
+    );
+    const [hard, long] = [queue.next(), queue.next()].map((key) =>
+      checkSubhistory(key!.subhistory, { budget: unlimited, algorithm: 'search', ...queue.limitsFor(key!) }),
+    );
+    expect([hard?.decision.validity, long?.decision.validity]).toEqual(['unknown', 'invalid']);
   });
 
   it('leaves enough for a key that needs a second turn', async () => {
@@ -46,7 +66,7 @@ describe('the first violation', { timeout: 120_000 }, () => {
   it('hides no violation of a hard key if it is accepted', async () => {
     const history = scripted([hardKey('h', 1000, 9), badKey(2, 0)].join('\n'));
     const first = await check(history, stack(), unlimited, { threads: 0 });
-    expect(first.summary).toMatch(/\(and key h undecided\)$/u);
+    expect(first.summary).toMatch(/\(and key h left undecided\)$/u);
     const known = first.counterexamples?.map(({ shape }) => shape);
     const { counterexamples } = await check(history, stack(), unlimited, { threads: 0, known });
     expect(counterexamples?.map(({ key }) => key)).toEqual(['h', 'bad']);

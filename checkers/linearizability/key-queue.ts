@@ -5,17 +5,19 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Budget } from '../checker.ts';
 import { type ModelGuard, stuckModelText } from '../custom-model/model-guard.ts';
+import type { Limits } from './algorithm.ts';
 import { checkSubhistory, type SubhistoryResult } from './check-subhistory.ts';
 import { generalSearch } from './search/general-search.ts';
 import type { Subhistory } from './subhistory.ts';
 import type { KeyVerdict } from './summary.ts';
 
-/** The configuration limit for a key's first turn. It is enough for a key that needs no search, however long it is. */
-const FIRST_EFFORT = 5_000;
-/** The limit for its second turn is a constant plus an amount per operation. Each later turn multiplies it. */
-const BASE_EFFORT = 50_000;
-const EFFORT_PER_OPERATION = 100;
+/** What a key may search in one turn. It earns most of that by getting further, so a long key that is stuck holds up no others. */
+export type TurnLimits = Required<Omit<Limits, 'budget'>>;
+
+const FIRST_TURN: TurnLimits = { configurations: 3_000, configurationsPerEvent: 5 };
 const EFFORT_GROWTH = 16;
+/** A single key starts with this turn, because no other is waiting. Later turns take long enough for a worker thread. */
+const LAST_LOCAL_TURN = 1;
 /** The configurations that all other keys may search after the first violation: a constant plus an amount per operation. */
 const BASE_ALLOWANCE = 300_000;
 const ALLOWANCE_PER_OPERATION = 10;
@@ -24,10 +26,11 @@ const cutShortText = 'not searched further after the first violation';
 
 export type Verdict<State> = KeyVerdict & { readonly subhistory: Subhistory<State> };
 
-/** A key without a verdict, the configuration limit for its next turn, and its cost so far. */
+/** A key without a verdict, its next turn, and its cost so far. */
 export interface PendingKey<State> {
   readonly subhistory: Subhistory<State>;
-  readonly effort: number;
+  /** From 0. */
+  readonly turn: number;
   readonly ms: number;
   readonly configurations: number;
 }
@@ -40,16 +43,17 @@ export class KeyQueue<State> {
   /** The index of the next key. Shifting the array instead would take linear time. */
   #next = 0;
   #undecidedOperations = 0;
-  /** The configurations that may still be searched; Infinity until a key is invalid. */
+  #hasViolation = false;
+  /** The configurations that may still be searched. */
   #allowance = Infinity;
 
   constructor(subhistories: readonly Subhistory<State>[], budget: Budget, algorithm: string | undefined) {
     this.budget = budget;
     this.algorithm = algorithm;
+    const turn = subhistories.length === 1 ? LAST_LOCAL_TURN : 0;
     this.#pending = subhistories.map((subhistory) => {
       this.#undecidedOperations += subhistory.size;
-      const effort = subhistories.length === 1 ? secondEffort(subhistory) : FIRST_EFFORT;
-      return { subhistory, effort, ms: 0, configurations: 0 };
+      return { subhistory, turn, ms: 0, configurations: 0 };
     });
   }
 
@@ -58,19 +62,30 @@ export class KeyQueue<State> {
   }
 
   get hasViolation(): boolean {
-    return this.#allowance < Infinity;
+    return this.#hasViolation;
   }
 
-  /** Whether the next key has had two turns. */
   get isNextHard(): boolean {
-    const next = this.#pending[this.#next];
-    return next !== undefined && next.effort > secondEffort(next.subhistory);
+    return (this.#pending[this.#next]?.turn ?? 0) > LAST_LOCAL_TURN;
   }
 
   next(): PendingKey<State> | undefined {
-    const pending = this.left === 0 ? undefined : this.#pending[this.#next++];
-    if (pending === undefined || pending.effort <= Math.max(FIRST_EFFORT, this.#allowance)) return pending;
-    return { ...pending, effort: Math.max(0, this.#allowance) };
+    return this.left === 0 ? undefined : this.#pending[this.#next++];
+  }
+
+  /** Every key gets its first turn, even if the allowance is used up. */
+  limitsFor({ turn }: PendingKey<State>): TurnLimits {
+    if (turn === 0) return FIRST_TURN;
+    const configurations = FIRST_TURN.configurations * EFFORT_GROWTH ** turn;
+    if (this.#hasViolation)
+      return {
+        configurations: Math.min(configurations, this.#allowance),
+        configurationsPerEvent: ALLOWANCE_PER_OPERATION,
+      };
+    return {
+      configurations,
+      configurationsPerEvent: FIRST_TURN.configurationsPerEvent * EFFORT_GROWTH ** turn,
+    };
   }
 
   /** Takes back a key whose turn was broken off. */
@@ -89,16 +104,15 @@ export class KeyQueue<State> {
     if (decision.validity === 'unknown' && decision.cause === 'limit' && why === undefined) {
       why = this.#whyNoFurtherTurn();
       if (why === undefined) {
-        const effort =
-          pending.effort === FIRST_EFFORT ? secondEffort(subhistory) : pending.effort * EFFORT_GROWTH;
-        this.#pending.push({ subhistory, effort, ms, configurations });
+        this.#pending.push({ subhistory, turn: pending.turn + 1, ms, configurations });
         return;
       }
     }
     this.verdicts.push({ subhistory, decision, algorithm, bytes, ms, configurations, why });
     this.#undecidedOperations -= subhistory.size;
-    if (decision.validity === 'invalid' && !this.hasViolation)
-      this.#allowance = BASE_ALLOWANCE + ALLOWANCE_PER_OPERATION * this.#undecidedOperations;
+    if (decision.validity !== 'invalid' || this.#hasViolation) return;
+    this.#hasViolation = true;
+    this.#allowance = BASE_ALLOWANCE + ALLOWANCE_PER_OPERATION * this.#undecidedOperations;
   }
 
   #whyNoFurtherTurn(): string | undefined {
@@ -107,10 +121,6 @@ export class KeyQueue<State> {
       return `${this.algorithm} alone cannot decide`;
     return this.#allowance > 0 ? undefined : cutShortText;
   }
-}
-
-function secondEffort({ size }: Subhistory<unknown>): number {
-  return BASE_EFFORT + EFFORT_PER_OPERATION * size;
 }
 
 /**
@@ -148,9 +158,11 @@ export async function checkInThisThread<State>(
       if (hasWorkers && shouldHandOff && !queue.hasViolation && budget.giveUp(0) !== 'time') return true;
       current = queue.next();
       if (current === undefined) return true;
+      const limits = queue.limitsFor(current);
       const keyResult = checkSubhistory(current.subhistory, {
         budget,
-        configurations: current.effort,
+        configurations: limits.configurations,
+        configurationsPerEvent: limits.configurationsPerEvent,
         algorithm,
       });
       queue.record(current, keyResult);

@@ -67,7 +67,7 @@ function sentence(validity: Validity, checked: Checked): string {
       const open = verdicts.filter(({ decision }) => decision.validity === 'unknown');
       const more = [
         ...(invalid.length > 1 ? [`${plural(invalid.length - 1, 'more key')} with violations`] : []),
-        ...(open.length > 0 ? [`${describeKeys(open) ?? plural(open.length, 'part')} undecided`] : []),
+        ...(open.length > 0 ? [`${describeKeys(open) ?? plural(open.length, 'part')} left undecided`] : []),
       ];
       const others = more.length === 0 ? '' : ` (and ${list(more)})`;
       return `${first?.sentence ?? 'not linearizable'}${others}`;
@@ -112,7 +112,7 @@ function lacksOf({ verdicts, budget }: Checked): UnknownReason[] {
 function describeKeys(verdicts: readonly KeyVerdict[]): string | undefined {
   const keys = verdicts.flatMap(({ subhistory: { key } }) => (key === undefined ? [] : [key]));
   if (keys.length === 0) return undefined;
-  const shown = keys.slice(0, MAX_LISTED_KEYS);
+  const shown = keys.sort().slice(0, MAX_LISTED_KEYS);
   const more = keys.length - shown.length;
   return `${keys.length === 1 ? 'key' : 'keys'} ${list(more > 0 ? [...shown, `${more} more`] : shown)}`;
 }

@@ -18,14 +18,13 @@ import type { CallReader } from './known-calls.ts';
  */
 export const nullKeys: CallReader = (loaded, { nilReads, deletesWriteNull }) => {
   const { history, format, notes } = loaded;
-  const hasNullCas = someCas(history, (pair) => pair.includes(null));
+  const hasNullCas = casWithNull(history).length > 0;
   const hasDelete = hasCall(history, 'delete', isNil);
   // If no write has a value, the values are probably in another field.
   const hasNilWrite =
     hasCall(history, 'write', (form) => form === 'absent') &&
     (hasCall(history, 'write', (form) => form !== 'absent') ||
-      hasCall(history, 'cas', (form) => form === 'naturals') ||
-      someCas(history, () => true));
+      hasCall(history, 'cas', (form) => form === 'naturals' || form === 'array'));
   if (!hasNullCas && !hasDelete && !hasNilWrite) return loaded;
   const storesNull = casStoresNull(history) || hasCall(history, 'write', (form) => form === 'null');
   if (!hasNullCas && !hasNilWrite && !storesNull && deletesWriteNull !== true)
@@ -73,7 +72,7 @@ function withoutNulls(history: History): History {
 }
 
 export function casStoresNull(history: History): boolean {
-  return someCas(history, ([, to]) => to === null);
+  return casWithNull(history).some(([, to]) => to === null);
 }
 
 function readsAbsent(history: History): boolean {
@@ -87,10 +86,10 @@ function hasCall(history: History, f: string, test: (argument: ValueForm) => boo
   return hasOperation(history, (kind) => kind.f === f && test(kind.argument));
 }
 
-/** Leaves out pairs of natural numbers. */
-function someCas(history: History, test: (pair: readonly Json[]) => boolean): boolean {
-  return invocationsWhere(history, ({ f, argument }) => f === 'cas' && argument === 'array').some((id) => {
-    const value = history.value(id);
-    return isPair(value) && test(value);
-  });
+/** The arguments of the cas calls from or to null. */
+function casWithNull(history: History): (readonly Json[])[] {
+  const invocations = invocationsWhere(history, ({ f, argument }) => f === 'cas' && argument === 'array');
+  return Array.from(invocations, (id) => history.value(id))
+    .filter((value) => isPair(value))
+    .filter((pair) => pair.includes(null));
 }

@@ -21,17 +21,17 @@ export class Effort {
   configurations = 0;
   /** Bytes in use. After giving up for memory: the bytes that would have been in use. */
   bytes = 0;
+  /** The search gives up with cause `limit` after this many configurations. */
+  maxConfigurations: number;
   /** Called whenever the steps lead to a check of the budget. */
   onPoll: (() => void) | undefined;
   readonly #budget: Budget;
-  readonly #maxConfigurations: number;
   #steps = 0;
   #polledBytes = 0;
 
-  /** `maxConfigurations`: give up with cause `limit` after this many configurations. */
   constructor(budget: Budget, maxConfigurations: number) {
     this.#budget = budget;
-    this.#maxConfigurations = maxConfigurations;
+    this.maxConfigurations = maxConfigurations;
   }
 
   /** Runs a search, which is undecided if it is aborted. */
@@ -55,7 +55,7 @@ export class Effort {
     this.#steps = 0;
     this.#poll();
     this.onPoll?.();
-    if (this.configurations > this.#maxConfigurations) throw new SearchAborted('limit');
+    if (this.configurations > this.maxConfigurations) throw new SearchAborted('limit');
   }
 
   /** Call before memory is allocated. Throws {@link SearchAborted}. */

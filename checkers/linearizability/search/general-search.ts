@@ -7,6 +7,7 @@ import type { Algorithm, Decision, Limits } from '../algorithm.ts';
 import { fromEachState } from '../any-state.ts';
 import { prefix, suffix } from '../shrink/subhistories.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
+import { Effort } from './effort.ts';
 import { search } from './layered-search.ts';
 import { searchInTurns } from './take-turns.ts';
 import { timelineOf } from './timeline.ts';
@@ -22,9 +23,16 @@ const CONFIGURATIONS_PER_WINDOW = 100_000;
 
 export const generalSearch: Algorithm = { name: 'search', applies: () => true, decide };
 
-function decide<State>(recorded: Subhistory<State>, limits: Limits): Decision {
-  const subhistory = recorded.model.type?.simplify?.(recorded.operations()) ?? recorded;
-  const model: Model<unknown> = subhistory.model;
+function decide<State>(subhistory: Subhistory<State>, limits: Limits): Decision {
+  const simplify = subhistory.model.type?.simplify;
+  if (simplify === undefined) return searchRows(subhistory, limits);
+  const effort = new Effort(limits.budget, Infinity);
+  const poll = (): void => effort.spend(1);
+  return effort.decide(() => searchRows(simplify(subhistory.operations(), poll), limits));
+}
+
+function searchRows<State>(subhistory: Subhistory<State>, limits: Limits): Decision {
+  const { model } = subhistory;
   const timeline = timelineOf(subhistory);
   const completionAt = (event: number): number =>
     subhistory.operation((timeline.events[event] as number) >> 1).completedAt;

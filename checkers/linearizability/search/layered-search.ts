@@ -95,8 +95,10 @@ class LayeredSearch<State> {
     const { events, kind, word, bit } = this.#timeline;
     let expansions = 0;
     let at = 0;
+    const { configurations = Infinity, configurationsPerEvent = 0, onPause } = this.#options;
     this.#effort.onPoll = () => {
-      if (this.#options.onPause?.(at) === 'stop') throw new SearchAborted('limit');
+      this.#effort.maxConfigurations = configurations + configurationsPerEvent * at;
+      if (onPause?.(at) === 'stop') throw new SearchAborted('limit');
     };
     for (; at < events.length; at++) {
       const event = events[at] as number;

@@ -1,9 +1,10 @@
 // Runs the two searches in turns, because neither is good at every history. The layered search refutes well, and copes with many
 // clients of a register. The depth-first search finds an order at once if the calls mostly took effect in order of invocation.
 //
-// The layered search leads, and pauses regularly. The depth-first search then gets a short turn, or as much work as the layered one
-// if that is stuck, and keeps the turn while it makes good progress. Turns are measured in steps, so a result does not depend on the
-// speed of the machine.
+// The layered search leads, and pauses regularly for a turn of the depth-first search. These turns are short at first, and grow while
+// the layered search is stuck, until both do about the same work. The depth-first search also keeps its turn while it makes good
+// progress. Turns are measured in steps, so a result does not depend on the speed of the machine. The configuration limit ends the
+// layered search, and with it the turns of the other.
 
 import type { Budget, GaveUp } from '../../checker.ts';
 import type { Model } from '../../model.ts';
@@ -15,7 +16,7 @@ import type { Timeline } from './timeline.ts';
 
 /** A step of the layered search tries all open operations, and takes about as long as eight depth-first steps. */
 const LONG_TURN_STEPS = 8 * STEPS_PER_POLL;
-const SHORT_TURN_STEPS = STEPS_PER_POLL / 2;
+const SHORT_TURN_STEPS = STEPS_PER_POLL / 4;
 /** Good progress: at most this many steps for each event. */
 const MAX_STEPS_PER_EVENT = 32;
 
@@ -27,11 +28,14 @@ export function searchInTurns<State>(
 ): Decision {
   const second = new SecondSearch(model, timeline, options.budget);
   let furthest = -1;
+  let turnSteps = SHORT_TURN_STEPS;
   const first = search(model, timeline, {
     ...options,
     budget: { giveUp: (bytes) => second.shareBudget(bytes) },
     onPause(event) {
-      second.takeTurn(event > furthest ? SHORT_TURN_STEPS : LONG_TURN_STEPS);
+      turnSteps =
+        event > furthest ? SHORT_TURN_STEPS : Math.min(LONG_TURN_STEPS, turnSteps + SHORT_TURN_STEPS);
+      second.takeTurn(turnSteps);
       furthest = Math.max(furthest, event);
       return second.decision === undefined ? 'continue' : 'stop';
     },
@@ -43,7 +47,7 @@ export function searchInTurns<State>(
   return { ...alone, configurations: configurations + alone.configurations };
 }
 
-export function searchDepthFirst<State>(model: Model<State>, timeline: Timeline, budget: Budget): Decision {
+function searchDepthFirst<State>(model: Model<State>, timeline: Timeline, budget: Budget): Decision {
   const effort = new Effort(budget, Infinity);
   return effort.decide(() => new DepthFirstSearch(model, timeline, effort).advance(Infinity) as Decision);
 }

@@ -5,7 +5,7 @@ import { Worker } from 'node:worker_threads';
 import { heapLimitBytes } from '../../budget/heap-limit.ts';
 import type { GaveUp } from '../../checker.ts';
 import type { SubhistoryResult } from '../check-subhistory.ts';
-import type { KeyQueue, PendingKey } from '../key-queue.ts';
+import type { KeyQueue, PendingKey, TurnLimits } from '../key-queue.ts';
 import type { Answer, Task } from './check-thread.ts';
 
 /** Milliseconds between two checks of the budget. */
@@ -43,7 +43,7 @@ export async function checkInThreads<State>(queue: KeyQueue<State>, threads: num
         const answered = new Promise<Answer>((resolve) => {
           worker.once('message', resolve);
         });
-        worker.postMessage(taskOf(pending, algorithm, memoryBytes), []);
+        worker.postMessage(taskOf(pending, queue.limitsFor(pending), algorithm, memoryBytes), []);
         const answer = await Promise.race([answered, death, stopped]);
         if (answer !== undefined && 'thrown' in answer) throw answer.thrown;
         if (answer?.isLast === true) thread = undefined;
@@ -92,14 +92,15 @@ function startThread(): Thread {
 }
 
 function taskOf<State>(
-  { subhistory, effort }: PendingKey<State>,
+  { subhistory }: PendingKey<State>,
+  turnLimits: TurnLimits,
   algorithm: string | undefined,
   memoryBytes: number | undefined,
 ): Task {
   const { initial, source } = subhistory.model.type ?? {};
   if (source === undefined) throw new Error(`a worker thread cannot create a ${subhistory.model.name}`);
   const model = { module: source.module, name: source.make.name, initial };
-  return { model, operations: subhistory.operations(), configurations: effort, algorithm, memoryBytes };
+  return { model, operations: subhistory.operations(), turnLimits, algorithm, memoryBytes };
 }
 
 function undecidedResult(cause: GaveUp, why?: string): SubhistoryResult {

@@ -6,6 +6,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import type { Model } from '../../model.ts';
 import { checkSubhistory, type SubhistoryResult } from '../check-subhistory.ts';
+import type { TurnLimits } from '../key-queue.ts';
 import { subhistoryOf } from '../subhistory.ts';
 
 /** A subhistory to check, in a form that can be sent as a message. */
@@ -13,7 +14,7 @@ export interface Task {
   /** `name` is an export of the module that takes the initial value. */
   readonly model: { readonly module: string; readonly name: string; readonly initial: Json | undefined };
   readonly operations: readonly Operation[];
-  readonly configurations: number;
+  readonly turnLimits: TurnLimits;
   readonly algorithm: string | undefined;
   readonly memoryBytes: number | undefined;
 }
@@ -28,11 +29,11 @@ async function runTask({ model: { module, name, initial }, ...task }: Task): Pro
     const factories = (await import(module)) as Readonly<Record<string, (initial?: Json) => Model<unknown>>>;
     const model = factories[name]?.(initial);
     if (model === undefined) throw new Error(`${module} does not export ${name}`);
-    const { operations, configurations, algorithm, memoryBytes } = task;
+    const { operations, turnLimits, algorithm, memoryBytes } = task;
     const limits = budget(memoryBytes === undefined ? {} : { memoryBytes });
     const keyResult = checkSubhistory(subhistoryOf(model, operations), {
       budget: limits,
-      configurations,
+      ...turnLimits,
       algorithm,
     });
     // The caller's budget does not know this thread's heap limit.

@@ -4,6 +4,7 @@
 import type { Call, Operation, Result } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { type Found, untilTold } from '../../linearizability/any-state.ts';
+import type { Poll } from '../../linearizability/direct-algorithm.ts';
 import { type Subhistory, subhistoryOf } from '../../linearizability/subhistory.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
@@ -36,20 +37,24 @@ export function kvAppend(initial: Json = ''): Model<string> {
     {
       initial,
       monitors: [uniqueAppends],
-      simplify: (operations) => simplified(operations, initial),
+      simplify: (operations, poll) => simplified(operations, initial, poll),
       source: { module: import.meta.url, make: kvAppend },
     },
   );
 }
 
-const anyStateType: ObjectType = { simplify: (operations) => simplified(operations, undefined) };
+const anyStateType: ObjectType = { simplify: (operations, poll) => simplified(operations, undefined, poll) };
 
 /** `initial` is undefined if the string is unknown at first. */
-function simplified(operations: readonly Operation[], initial: string | undefined): Subhistory<unknown> {
+function simplified(
+  operations: readonly Operation[],
+  initial: string | undefined,
+  poll: Poll,
+): Subhistory<unknown> {
   const merged = readableStrings(operations, initial ?? '');
   const fromAnyState = (): Model<unknown> => untilTold(merged, before);
   const model: Model<unknown> = initial === undefined ? fromAnyState() : { ...merged, fromAnyState };
-  return subhistoryOf(model, withoutUnreadValues(operations));
+  return subhistoryOf(model, withoutUnreadValues(operations, poll));
 }
 
 /** The state after a put does not depend on the state before it, so any state will do. */

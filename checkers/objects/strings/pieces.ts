@@ -3,26 +3,55 @@
 import type { Operation } from '../../history/operation.ts';
 import { pushTo } from '../../push-to.ts';
 
+/** A few pieces are compared one by one. */
+const MAX_COMPARED = 4;
+
+interface Piece {
+  readonly text: string;
+  /** The operations that wrote it, in order of invocation. */
+  readonly rows: readonly number[];
+}
+
+/** A node of a trie that reads the pieces backward. It has those that end alike, and is split on its first visit. */
+interface Ending {
+  pieces: Piece[];
+  /** By the character before this ending. Only the piece that is the ending itself then stays. */
+  longer?: ReadonlyMap<number, Ending>;
+}
+
 export class Pieces {
-  /** By string, the rows that wrote it, in order of invocation. */
-  readonly #rows = new Map<string, number[]>();
-  readonly #lengths: readonly number[];
+  readonly #root: Ending;
 
   constructor(operations: readonly Operation[]) {
+    const rowsByText = new Map<string, number[]>();
     for (const [row, { call }] of operations.entries())
-      if (call.f !== 'get') pushTo(this.#rows, call.value as string, row);
-    const lengths = new Set(Array.from(this.#rows.keys(), ({ length }) => length));
-    this.#lengths = [...lengths].sort((a, b) => a - b);
+      if (call.f !== 'get') pushTo(rowsByText, call.value as string, row);
+    this.#root = { pieces: Array.from(rowsByText, ([text, rows]) => ({ text, rows })) };
   }
 
   /** Visits each piece that is in the text and ends at this position. */
   visitEndingAt(text: string, end: number, visit: (start: number, rows: readonly number[]) => void): void {
-    for (const length of this.#lengths) {
-      if (length > end) return;
-      const rows = this.#rows.get(text.slice(end - length, end));
-      if (rows !== undefined) visit(end - length, rows);
+    let ending: Ending | undefined = this.#root;
+    for (let length = 0; ending !== undefined; length++) {
+      if (ending.pieces.length > MAX_COMPARED) split(ending, length);
+      for (const piece of ending.pieces)
+        if (text.endsWith(piece.text, end)) visit(end - piece.text.length, piece.rows);
+      ending = ending.longer?.get(text.charCodeAt(end - length - 1));
     }
   }
+}
+
+function split(ending: Ending, length: number): void {
+  const longer = new Map<number, Ending>();
+  for (const piece of ending.pieces) {
+    if (piece.text.length === length) continue;
+    const character = piece.text.charCodeAt(piece.text.length - length - 1);
+    const next = longer.get(character);
+    if (next === undefined) longer.set(character, { pieces: [piece] });
+    else next.pieces.push(piece);
+  }
+  ending.pieces = ending.pieces.filter(({ text }) => text.length === length);
+  ending.longer = longer;
 }
 
 /** The result of a completed get; undefined for other operations. An absent key has the empty string. */

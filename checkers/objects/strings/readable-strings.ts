@@ -3,6 +3,7 @@
 
 import { firstIndex } from '../../first-index.ts';
 import type { Operation } from '../../history/operation.ts';
+import type { Poll } from '../../linearizability/direct-algorithm.ts';
 import { illegal, legal, type Model } from '../../model.ts';
 import { Pieces, textRead } from './pieces.ts';
 
@@ -12,7 +13,7 @@ type ReadableString = string | typeof UNREADABLE;
 
 /** The model of a string, for these operations only. A put or an append without a value leaves an unreadable string. */
 export function readableStrings(operations: readonly Operation[], initial: string): Model<ReadableString> {
-  const results = [...resultsOf(operations)].sort();
+  const results = sortedResults(operations);
   const merge = (text: string): ReadableString =>
     results[firstIndex(results.length, (i) => results[i]! >= text)]?.startsWith(text) ? text : UNREADABLE;
   return {
@@ -34,13 +35,13 @@ export function readableStrings(operations: readonly Operation[], initial: strin
 }
 
 /** Removes the values that cannot be part of any result. Their calls are then equal, and the search tries only one order of them. */
-export function withoutUnreadValues(operations: readonly Operation[]): Operation[] {
+export function withoutUnreadValues(operations: readonly Operation[], poll: Poll): Operation[] {
   const pieces = new Pieces(operations);
   const readRows = new Set<readonly number[]>();
-  for (const text of resultsOf(operations)) {
+  for (const { text, ends } of longestResults(operations)) {
     // The set grows during the loop.
-    const ends = new Set([text.length]);
     for (const end of ends) {
+      poll();
       pieces.visitEndingAt(text, end, (start, rows) => {
         ends.add(start);
         readRows.add(rows);
@@ -55,6 +56,17 @@ export function withoutUnreadValues(operations: readonly Operation[]): Operation
   );
 }
 
-function resultsOf(operations: readonly Operation[]): ReadonlySet<string> {
-  return new Set(operations.flatMap((operation) => textRead(operation) ?? []));
+/** The results that no other one continues, with the lengths of the results that they begin with. */
+function longestResults(operations: readonly Operation[]): { text: string; ends: Set<number> }[] {
+  const longest: { text: string; ends: Set<number> }[] = [];
+  for (const text of sortedResults(operations).reverse()) {
+    const last = longest.at(-1);
+    if (last?.text.startsWith(text) === true) last.ends.add(text.length);
+    else longest.push({ text, ends: new Set([text.length]) });
+  }
+  return longest;
+}
+
+function sortedResults(operations: readonly Operation[]): string[] {
+  return [...new Set(operations.flatMap((operation) => textRead(operation) ?? []))].sort();
 }
