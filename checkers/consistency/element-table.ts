@@ -1,7 +1,7 @@
 // Models operations on sets and lists as transactions: each element is a write-once register, and a read reads all of them.
 
+import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
-import { ABSENT } from '../history/value-dictionary.ts';
 import type { Json } from '../json.ts';
 import { NIL, TransactionTable } from '../transactions/transaction-table.ts';
 import { elementsOf } from './object-kind.ts';

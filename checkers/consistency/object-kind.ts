@@ -1,8 +1,8 @@
 // The objects whose weaker guarantees can be checked, and the calls that are understood.
 
+import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
 import { invocationsWhere, type OperationKind } from '../history/operation-kinds.ts';
-import { ABSENT } from '../history/value-dictionary.ts';
 import type { Json } from '../json.ts';
 import { casPair } from '../objects/register/cas-pair.ts';
 import { elementsRead } from '../objects/set/elements-read.ts';

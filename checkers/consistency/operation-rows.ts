@@ -1,7 +1,7 @@
 // The client operations of a history in the order of a transaction table.
 
+import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
-import { ABSENT } from '../history/value-dictionary.ts';
 import { NEVER, OK, type TransactionTable, UNKNOWN } from '../transactions/transaction-table.ts';
 
 /**

@@ -1,8 +1,8 @@
 // The operations on registers as transactions of one operation each, so that the algorithms for transactions can check them.
 
+import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
 import { hasOperation } from '../history/operation-kinds.ts';
-import { ABSENT } from '../history/value-dictionary.ts';
 import type { Json } from '../json.ts';
 import { NIL, TransactionTable } from '../transactions/transaction-table.ts';
 import { endRow, visitOperations } from './operation-rows.ts';

@@ -1,8 +1,8 @@
 // The writes to registers that have begun so far in a pass over a history. Keys and values are dictionary numbers, and a write is
 // the index of its invocation.
 
-import { type Columns, FAIL, typeCode } from '../history/columns.ts';
-import { ABSENT, Dictionary } from '../history/value-dictionary.ts';
+import { ABSENT, type Columns, FAIL, typeCode } from '../history/columns.ts';
+import { Dictionary } from '../history/value-dictionary.ts';
 
 /** Most reads return a recent write. Looking at those first is several times faster than indexing every write by its value. */
 const maxRecent = 128;

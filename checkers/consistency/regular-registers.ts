@@ -2,9 +2,8 @@
 // not completed when the newest write began that was acknowledged before the read.
 
 import type { Checkpoint } from '../budget/checkpoint.ts';
-import { FAIL, INVOKE, NEMESIS, typeCode } from '../history/columns.ts';
+import { ABSENT, FAIL, INVOKE, NEMESIS, NO_PAIR, typeCode } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
-import { ABSENT, NO_PAIR } from '../history/value-dictionary.ts';
 import { findUnsupportedCall } from './object-kind.ts';
 import type { RecordingSettings } from './objects.ts';
 import { RegisterWrites } from './register-writes.ts';

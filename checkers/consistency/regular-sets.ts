@@ -2,8 +2,8 @@
 // them.
 
 import type { Checkpoint } from '../budget/checkpoint.ts';
+import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
-import { ABSENT } from '../history/value-dictionary.ts';
 import type { Json } from '../json.ts';
 import { refusedOperation } from '../objects/refused-operation.ts';
 import { registerKey } from '../objects/register/register-model.ts';

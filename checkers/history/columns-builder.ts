@@ -2,11 +2,11 @@
 // completion, times that never decrease, and values that are JSON.
 
 import { canonicalJson, type Json } from '../json.ts';
-import { type Columns, copyOf, emptyColumns, firstOf, INVOKE, NEMESIS, typeCode } from './columns.ts';
+import { ABSENT, type Columns, copyOf, emptyColumns, firstOf, INVOKE, NEMESIS, typeCode } from './columns.ts';
 import { isOpField, maxProcess, type Op } from './operation.ts';
 import { type BrokenRule, Pairing } from './pairing.ts';
 import type { ProcessRenumbering } from './process-lives.ts';
-import { ABSENT, Dictionary } from './value-dictionary.ts';
+import { Dictionary } from './value-dictionary.ts';
 
 /** An op that breaks the rules of a history, with its index. */
 export class HistoryError extends Error {

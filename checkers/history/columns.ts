@@ -10,6 +10,10 @@ export const FAIL = typeCode.fail;
 export const INFO = typeCode.info;
 /** The process number of the nemesis. */
 export const NEMESIS = -1;
+/** The number of an absent value. `null` is an ordinary value. */
+export const ABSENT = -1;
+/** Used instead of a member's number if the value is not a pair. */
+export const NO_PAIR = 0x7fffffff;
 
 export interface Columns {
   readonly type: Uint8Array;

@@ -1,7 +1,8 @@
 // Finds the keys that values stand for, by their numbers in the dictionary: 3 stands for the key "3".
 
+import { ABSENT } from './columns.ts';
 import { keyText } from './key-text.ts';
-import { ABSENT, type Dictionary } from './value-dictionary.ts';
+import { type Dictionary } from './value-dictionary.ts';
 
 export class KeyNumbers {
   readonly #dictionary: Dictionary;

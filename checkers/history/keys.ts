@@ -3,11 +3,11 @@
 import { importValue } from '../formats/rules/imported-value.ts';
 import type { Json } from '../json.ts';
 import { bare } from '../json-errors.ts';
-import { FAIL, INVOKE, NEMESIS } from './columns.ts';
+import { ABSENT, FAIL, INVOKE, NEMESIS, NO_PAIR } from './columns.ts';
 import { HistoryError, otherCallText } from './columns-builder.ts';
 import type { History } from './history.ts';
 import { KeyNumbers } from './key-numbers.ts';
-import { ABSENT, type Dictionary, NO_PAIR } from './value-dictionary.ts';
+import { type Dictionary } from './value-dictionary.ts';
 
 type Pair = readonly [Json, Json];
 

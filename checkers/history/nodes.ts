@@ -1,5 +1,5 @@
+import { ABSENT } from './columns.ts';
 import type { History } from './history.ts';
-import { ABSENT } from './value-dictionary.ts';
 
 /** The nodes that the events name, in order of first appearance. */
 export function nodesIn(history: History): string[] {

@@ -1,10 +1,10 @@
 // Sorts the client operations of a history into a few kinds, in one pass. Dozens of rules look for something that most histories
 // lack, such as a write that returned an object. They ask about the kinds, and visit only the operations of those that matter.
 
-import { type Columns, FAIL, INFO, INVOKE, NEMESIS, types } from './columns.ts';
+import { ABSENT, type Columns, FAIL, INFO, INVOKE, NEMESIS, NO_PAIR, types } from './columns.ts';
 import type { History } from './history.ts';
 import type { OpType } from './operation.ts';
-import { ABSENT, type Dictionary, NO_PAIR } from './value-dictionary.ts';
+import { type Dictionary } from './value-dictionary.ts';
 
 /** `natural`: a non-negative 31-bit integer. `number` and `array` are all other numbers and arrays. */
 const forms = [

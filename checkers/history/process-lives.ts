@@ -1,10 +1,9 @@
 // Renumbers the processes of recordings in which a client continues after an operation with an unknown outcome, or while
 // another of its operations is open. Such an operation may still take effect, so the next one needs another process number.
 
-import { type Columns, INVOKE, NEMESIS } from './columns.ts';
+import { ABSENT, type Columns, INVOKE, NEMESIS } from './columns.ts';
 import { maxProcess } from './operation.ts';
 import type { Pairing } from './pairing.ts';
-import { ABSENT } from './value-dictionary.ts';
 
 /** The maximum number of a client's open operations that are compared with a late completion. The latest ones are kept. */
 const MAX_OPEN = 16;

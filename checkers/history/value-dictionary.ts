@@ -3,15 +3,10 @@
 
 import { requireHeapSpace } from '../budget/heap-limit.ts';
 import { canonicalJson, type Json } from '../json.ts';
-
-/** The number of an absent value. `null` is an ordinary value. */
-export const ABSENT = -1;
+import { ABSENT, NO_PAIR } from './columns.ts';
 
 /** Integers from 0 to this, the most frequent values, are encoded as -2, -3, … and take no memory. */
 const maxDirect = 0x7ffffffe;
-
-/** Used instead of a member's number if the value is not a pair. */
-export const NO_PAIR = 0x7fffffff;
 
 /**
  * A plain pair is an array of two members that are numbers, strings, null or, up to this depth, plain pairs:

@@ -1,7 +1,7 @@
 // Converts the operations of a recorded history to the columns of a transaction table.
 
+import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
-import { ABSENT } from '../history/value-dictionary.ts';
 import type { Json } from '../json.ts';
 import {
   dataTypeOf,

@@ -1,9 +1,9 @@
 // Collects the operations of a run for its page.
 
+import { ABSENT } from '../../checkers/history/columns.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { httpStatusOf } from '../../checkers/history/http-status.ts';
 import type { Op } from '../../checkers/history/operation.ts';
-import { ABSENT } from '../../checkers/history/value-dictionary.ts';
 import { counterexampleLines } from '../files/counterexample-file.ts';
 import { resultsJson } from '../files/results-json.ts';
 import { faultColor } from '../html/palette.ts';

@@ -1,6 +1,7 @@
 // Many clients throw when a key is absent or a queue is empty. Such an error is the store's answer, and may be a wrong one.
 
 import { phases } from '../../faults/fault-spans.ts';
+import { ABSENT } from '../../history/columns.ts';
 import {
   type ErrorMeaning,
   errorText,
@@ -11,7 +12,6 @@ import {
 import type { History } from '../../history/history.ts';
 import type { OpError } from '../../history/operation.ts';
 import { completionsWhere } from '../../history/operation-kinds.ts';
-import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
 import { errorSubject } from '../../readings/error-subject.ts';
 import type { Reading } from '../../readings/reading.ts';

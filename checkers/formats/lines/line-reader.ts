@@ -4,11 +4,11 @@
 
 import { Buffer } from 'node:buffer';
 import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
-import { FAIL, NEMESIS, types } from '../../history/columns.ts';
+import { ABSENT, FAIL, NEMESIS, types } from '../../history/columns.ts';
 import { UNSEEN } from '../../history/columns-builder.ts';
 import { foundOf } from '../../history/json-lines/operation-json.ts';
 import { KeyNumbers } from '../../history/key-numbers.ts';
-import { ABSENT, type Dictionary, pairDepth } from '../../history/value-dictionary.ts';
+import { type Dictionary, pairDepth } from '../../history/value-dictionary.ts';
 import { type Json, maxNesting } from '../../json.ts';
 import { findJsonError } from '../../json-errors.ts';
 import { readEdn } from '../edn/read-edn.ts';

@@ -2,13 +2,13 @@
 // if it is unambiguous. Contradictions are errors with a location, and a history that cannot be checked gets an
 // `ambiguity`.
 
+import { NO_PAIR } from '../../history/columns.ts';
 import { type History, HistoryBuilder, HistoryError, type NewOp } from '../../history/history.ts';
 import { FormatError, HistoryFileError, type Place } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
 import { splitKeys } from '../../history/keys.ts';
 import { hasOperation, invocationsWhere } from '../../history/operation-kinds.ts';
 import { ProcessRenumbering } from '../../history/process-lives.ts';
-import { NO_PAIR } from '../../history/value-dictionary.ts';
 import { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { bare, quoted } from '../../json-errors.ts';

@@ -1,9 +1,8 @@
 // Adds the calls of a table to a history, in the order of their times.
 
-import { INFO, INVOKE, NEMESIS, typeCode } from '../../history/columns.ts';
+import { ABSENT, INFO, INVOKE, NEMESIS, typeCode } from '../../history/columns.ts';
 import { UNSEEN } from '../../history/columns-builder.ts';
 import { FormatError } from '../../history/history-file-error.ts';
-import { ABSENT } from '../../history/value-dictionary.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { CallColumns } from './call-columns.ts';
 import { sortEvents } from './sort-events.ts';

@@ -1,7 +1,8 @@
 // A table's calls, stored in columns instead of one object per call.
 
+import { ABSENT } from '../../history/columns.ts';
 import type { Op } from '../../history/operation.ts';
-import { ABSENT, type Dictionary } from '../../history/value-dictionary.ts';
+import { type Dictionary } from '../../history/value-dictionary.ts';
 
 export interface CallColumns {
   readonly line: Int32Array;

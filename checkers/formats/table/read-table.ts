@@ -3,10 +3,9 @@
 
 import { Buffer, isUtf8 } from 'node:buffer';
 import { requireHeapSpace } from '../../budget/heap-limit.ts';
-import { typeCode } from '../../history/columns.ts';
+import { ABSENT, typeCode } from '../../history/columns.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { keyText } from '../../history/key-text.ts';
-import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { countValidUtf8Lines, requireStringSize } from '../readers/text-of-bytes.ts';

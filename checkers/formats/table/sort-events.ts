@@ -1,7 +1,7 @@
 // Sorts the starts and ends of calls by time. If one call ends at the time at which another starts, they count as concurrent,
 // because their order was not measured. The exception is a client that makes one call at a time: its next call comes later.
 
-import { ABSENT } from '../../history/value-dictionary.ts';
+import { ABSENT } from '../../history/columns.ts';
 import { pushTo } from '../../push-to.ts';
 import type { CallColumns } from './call-columns.ts';
 

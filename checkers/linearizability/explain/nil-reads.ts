@@ -1,10 +1,9 @@
 // Reads that returned nothing. Normally the key was absent. In Jepsen histories the value may also be unknown:
 // Jepsen's checker Knossos accepts such reads in every state.
 
-import { INFO, typeCode } from '../../history/columns.ts';
+import { ABSENT, INFO, typeCode } from '../../history/columns.ts';
 import { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
-import { ABSENT } from '../../history/value-dictionary.ts';
 
 const readFunctions = ['read', 'get'];
 

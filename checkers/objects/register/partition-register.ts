@@ -1,10 +1,9 @@
 // Splits a register history by key, working directly on the columns of the history. Even for a million operations, no
 // object is created for any of them.
 
-import { FAIL, INFO, INVOKE, NEMESIS, typeCode } from '../../history/columns.ts';
+import { ABSENT, FAIL, INFO, INVOKE, NEMESIS, NO_PAIR, typeCode } from '../../history/columns.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
-import { ABSENT, NO_PAIR } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
 import type { Partition } from '../../linearizability/partition.ts';
 import { INITIAL, type Moves, NEVER, NONE, type Subhistory } from '../../linearizability/subhistory.ts';

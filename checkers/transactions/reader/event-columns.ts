@@ -1,8 +1,8 @@
 // A history's events without their values, stored in columns, and their conversion to a history for reports.
 
-import { types } from '../../history/columns.ts';
+import { ABSENT, types } from '../../history/columns.ts';
 import { History } from '../../history/history.ts';
-import { ABSENT, Dictionary } from '../../history/value-dictionary.ts';
+import { Dictionary } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
 import { NIL, type TransactionTable, withCapacity } from '../transaction-table.ts';
 

@@ -5,8 +5,7 @@ import { Buffer } from 'node:buffer';
 import { finalTimeoutMark } from '../../faults/final-timeout.ts';
 import { roleOf } from '../../formats/fields/field-roles.ts';
 import { marks } from '../../formats/rules/imported-operation.ts';
-import { INFO, INVOKE, NEMESIS, typeCode, types } from '../../history/columns.ts';
-import { ABSENT } from '../../history/value-dictionary.ts';
+import { ABSENT, INFO, INVOKE, NEMESIS, typeCode, types } from '../../history/columns.ts';
 import {
   type DataType,
   FAILED,

@@ -1,8 +1,8 @@
 // The histories on which whole commands are compared.
 
+import { ABSENT } from '../../../checkers/history/columns.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { completionsWhere } from '../../../checkers/history/operation-kinds.ts';
-import { ABSENT } from '../../../checkers/history/value-dictionary.ts';
 import { jepsenShape } from './bench-rows.ts';
 import { type SimulationShape, simulatedHistory } from './simulated-history.ts';
 import { simulatedStrings } from './simulated-strings.ts';
