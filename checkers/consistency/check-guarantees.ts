@@ -18,7 +18,7 @@ export function checkGuarantees(objects: Objects, isPartial: boolean, budget: Bu
   const verdicts = checkKnownReads(objects, isPartial, budget);
   const guessed = objects.withDeletes?.();
   if (typeof guessed !== 'object') return verdicts;
-  const ofGuess = checkKnownReads(guessed, isPartial, budget);
+  const ofGuess = checkKnownReads({ ...guessed, isGuess: true }, isPartial, budget);
   const shown = guarantees.filter(
     (name) => verdicts[name].verdict === 'unknown' && ofGuess[name].verdict === 'holds',
   );
@@ -43,7 +43,7 @@ function checkFromAnyStart(objects: Objects, budget: Budget): GuaranteeVerdicts 
   return downgrade('broken', verdicts, 'a value may predate the history');
 }
 
-function checkReads({ table, reads, inOrder, kind }: Objects, budget: Budget): GuaranteeVerdicts {
+function checkReads({ table, reads, inOrder, kind, isGuess }: Objects, budget: Budget): GuaranteeVerdicts {
   const shouldStop = (): boolean => budget.giveUp(0) !== undefined;
   const check = (subset: readonly SessionGuarantee[]): GuaranteeVerdict => {
     const holds = keepsGuarantees(table, reads, subset, inOrder, shouldStop);
@@ -59,9 +59,10 @@ function checkReads({ table, reads, inOrder, kind }: Objects, budget: Budget): G
   const holding: SessionGuarantee[] = [];
   const verdicts: Partial<Record<Guarantee, GuaranteeVerdict>> = {};
   for (const each of sessionGuarantees) {
-    const found = check([...holding, each]);
     const needsOrder = each === 'monotonic-writes' || each === 'writes-follow-reads';
     const isHidden = needsOrder && kind === 'register' && !holding.includes('monotonic-reads');
+    if (isHidden && isGuess === true) continue;
+    const found = check([...holding, each]);
     verdicts[each] = found.verdict === 'holds' && isHidden ? unknownWriteOrder : found;
     if (found.verdict === 'holds') holding.push(each);
   }

@@ -41,6 +41,8 @@ export interface Objects extends ElementTable {
   readonly caveat?: string;
   /** Registers with deletes are left out. This includes them, with a guess at what their reads saw. */
   readonly withDeletes?: () => Objects | string;
+  /** Set for such a guess, which can only show that a guarantee holds. */
+  readonly isGuess?: boolean;
 }
 
 /** Returns the reason if nothing can be checked. */

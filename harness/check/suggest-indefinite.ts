@@ -35,7 +35,7 @@ export async function suggestIndefinite(
     shown.length > 0
       ? shown
       : await explainingFailures(
-          failedWrites(history, answers).filter(isOpen),
+          obscureFailures(history, answers).filter(isOpen),
           history,
           withDeadline(timeoutMs, budget),
           recheck,
@@ -82,17 +82,23 @@ function shownFailures(
   }
 }
 
-/** The failed writes with an error that has no known meaning, if the history is valid once their outcome is unknown. */
+/** The failed writes with an error that has no known meaning. */
+function obscureFailures(history: History, answers: Answers): readonly FailedWrite[] {
+  return failedWrites(history)
+    .filter((end) => {
+      const error = history.error(end);
+      return error !== undefined && history.found(end) === undefined && meaningOf(error) === undefined;
+    })
+    .map((end) => failedWrite(history, end, answers));
+}
+
+/** The suspects whose outcome must be unknown for the history to be valid; none if it stays invalid. */
 async function explainingFailures(
-  writes: readonly FailedWrite[],
+  suspects: readonly FailedWrite[],
   history: History,
   budget: Budget,
   recheck: Recheck,
 ): Promise<readonly FailedWrite[]> {
-  const suspects = writes.filter(
-    ({ end, error }) =>
-      error !== undefined && history.found(end) === undefined && meaningOf(error) === undefined,
-  );
   const isValidWithout = async (some: readonly FailedWrite[]): Promise<boolean> => {
     if (budget.giveUp(0) !== undefined) return false;
     const changed = history.withOutcomes(

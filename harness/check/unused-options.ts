@@ -1,6 +1,6 @@
 // Options that the chosen checker does not use. They are never dropped silently.
 
-import { failedWrites } from '../../checkers/formats/calls/assumed-outcomes.ts';
+import { failedWrite, failedWrites } from '../../checkers/formats/calls/assumed-outcomes.ts';
 import { covers } from '../../checkers/history/error-words.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { OpError } from '../../checkers/history/operation.ts';
@@ -59,8 +59,8 @@ export function reportUnusedAnswers(
     const subject = subjectOf(id);
     if (subject === undefined || subjects.has(id)) continue;
     const isAboutWrites = nameOf(id) === 'indefiniteTimeouts';
-    if (isAboutWrites && failedWrites(history, { [id]: answer }).some((write) => write.subject === subject))
-      continue;
+    const isNamed = (end: number): boolean => failedWrite(history, end, { [id]: answer }).subject === subject;
+    if (isAboutWrites && failedWrites(history).some(isNamed)) continue;
     const isRecorded = [...history.raw.errors].some((end) =>
       covers(subject, history.error(end) as OpError, history.key(end)),
     );

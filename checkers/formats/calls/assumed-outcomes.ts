@@ -28,19 +28,20 @@ export function failedWrite(history: History, end: number, answers: Answers): Fa
   };
 }
 
-export function failedWrites(history: History, answers: Answers): FailedWrite[] {
+/** The indexes of their completions. */
+export function failedWrites(history: History): number[] {
   const ends = completionsWhere(history, ({ outcome }) => outcome === 'fail');
-  return [...ends]
-    .filter((end) => !isRead({ f: history.f(end), value: history.value(history.partner(end)) ?? null }))
-    .map((end) => failedWrite(history, end, answers));
+  return [...ends].filter(
+    (end) => !isRead({ f: history.f(end), value: history.value(history.partner(end)) ?? null }),
+  );
 }
 
 /** Applies each answer `indefinite:ERROR`. */
 export function withAssumedOutcomes(loaded: LoadedHistory, answers: Answers = {}): LoadedHistory {
   if (!Object.keys(answers).some((id) => nameOf(id as QuestionId) === 'indefiniteTimeouts')) return loaded;
   const { history, notes } = loaded;
-  const ends = failedWrites(history, answers).flatMap(({ end, subject }) =>
-    answers[`indefiniteTimeouts:${subject}`] === true ? end : [],
+  const ends = failedWrites(history).filter(
+    (end) => answers[`indefiniteTimeouts:${failedWrite(history, end, answers).subject}`] === true,
   );
   if (ends.length === 0) return loaded;
   const note =
