@@ -1,10 +1,10 @@
 // Compares `faultline check` with the reference checker as whole commands: both start, read the same file and print a verdict.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
+import { createWriteStream, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { writeHistory } from '../../../checkers/formats/write-history.ts';
 import { groupedDigits } from '../../../checkers/grouped-digits.ts';
@@ -35,7 +35,7 @@ export async function benchCommands(
       print(`commands ${shape.name}`);
       for (const operations of lengths) {
         const file = join(directory, 'history.jsonl');
-        await writeFile(file, writeHistory(shape.history(operations), 'jsonl'));
+        await pipeline(writeHistory(shape.history(operations), 'jsonl'), createWriteStream(file));
         print(`  ${groupedDigits(operations).padStart(9)}  ${compare(file, shape)}`);
       }
     }
