@@ -11,13 +11,17 @@ export const guidedSearch: Algorithm = {
   applies: (subhistory) => subhistory.moves() !== undefined,
   decide(subhistory, { budget }) {
     const effort = new Effort(budget, Infinity);
-    return effort.decide(() => {
+    const decision = effort.decide(() => {
       effort.allocate(subhistory.size * BYTES_PER_ROW);
       const order = new GuidedSearch(subhistory.moves() as Moves, effort).findOrder();
       return order === undefined
         ? effort.undecided('limit')
         : { validity: 'valid', order, configurations: effort.configurations };
     });
+    // The general search may need less memory.
+    return decision.validity === 'unknown' && decision.cause === 'memory'
+      ? effort.undecided('limit')
+      : decision;
   },
 };
 
