@@ -7,7 +7,7 @@ import { ABSENT, type Columns, FAIL, INVOKE, NEMESIS, types } from './columns.ts
 import { ColumnsBuilder, type NewOp, type RareFields } from './columns-builder.ts';
 import { httpStatusField } from './http-status.ts';
 import type { Call, Op, OpError, Operation, OpType, Process, Result } from './operation.ts';
-import { type Dictionary } from './value-dictionary.ts';
+import type { Dictionary } from './value-dictionary.ts';
 
 export { HistoryError, type NewOp } from './columns-builder.ts';
 

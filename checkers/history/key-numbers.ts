@@ -2,7 +2,7 @@
 
 import { ABSENT } from './columns.ts';
 import { keyText } from './key-text.ts';
-import { type Dictionary } from './value-dictionary.ts';
+import type { Dictionary } from './value-dictionary.ts';
 
 export class KeyNumbers {
   readonly #dictionary: Dictionary;

@@ -7,7 +7,7 @@ import { ABSENT, FAIL, INVOKE, NEMESIS, NO_PAIR } from './columns.ts';
 import { HistoryError, otherCallText } from './columns-builder.ts';
 import type { History } from './history.ts';
 import { KeyNumbers } from './key-numbers.ts';
-import { type Dictionary } from './value-dictionary.ts';
+import type { Dictionary } from './value-dictionary.ts';
 
 type Pair = readonly [Json, Json];
 

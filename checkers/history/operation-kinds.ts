@@ -4,7 +4,7 @@
 import { ABSENT, type Columns, FAIL, INFO, INVOKE, NEMESIS, NO_PAIR, types } from './columns.ts';
 import type { History } from './history.ts';
 import type { OpType } from './operation.ts';
-import { type Dictionary } from './value-dictionary.ts';
+import type { Dictionary } from './value-dictionary.ts';
 
 /** `natural`: a non-negative 31-bit integer. `number` and `array` are all other numbers and arrays. */
 const forms = [

@@ -2,7 +2,7 @@
 
 import { ABSENT } from '../../history/columns.ts';
 import type { Op } from '../../history/operation.ts';
-import { type Dictionary } from '../../history/value-dictionary.ts';
+import type { Dictionary } from '../../history/value-dictionary.ts';
 
 export interface CallColumns {
   readonly line: Int32Array;

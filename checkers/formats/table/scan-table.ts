@@ -5,7 +5,7 @@ import { Buffer } from 'node:buffer';
 import { ABSENT, NO_PAIR, typeCode } from '../../history/columns.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { KeyNumbers } from '../../history/key-numbers.ts';
-import { type Dictionary } from '../../history/value-dictionary.ts';
+import type { Dictionary } from '../../history/value-dictionary.ts';
 import { TextNumbers } from '../lines/text-numbers.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
