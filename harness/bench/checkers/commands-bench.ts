@@ -15,7 +15,8 @@ import { reference } from './reference-checker.ts';
 
 /** The command as an installed package runs it. A checkout's `main.js` would first look for changed sources. */
 const faultline = fileURLToPath(new URL('../../../bundle/command-line.js', import.meta.url));
-const verdictsByExitCode = ['valid', 'invalid', 'unknown'];
+/** GNU time exits with this plus the signal, if one killed the command. */
+const SIGNAL_EXIT_BASE = 128;
 const REFERENCE_SECONDS = 30;
 
 interface Usage {
@@ -49,12 +50,9 @@ function compare(file: string, { model, verdict }: CommandShape): string {
   const ours: Usage[] = [];
   const theirs: Usage[] = [];
   for (let run = 0; run < RUNS; run++) {
-    const { status, ...usage } = measureCommand(file, [process.execPath, faultline, 'check', file]);
-    ours.push({ ...usage, verdict: verdictsByExitCode[status] ?? `exit code ${status}` });
+    ours.push(measureFaultline(file));
     if (reference === undefined || theirs.at(-1)?.verdict === 'unknown') continue;
-    const other = measureCommand(file, [reference, file, model, String(REFERENCE_SECONDS), '1']);
-    const answer = other.status === 0 ? (JSON.parse(other.stdout) as Pick<Usage, 'verdict'>) : undefined;
-    theirs.push({ ...other, verdict: answer?.verdict ?? 'unknown' });
+    theirs.push(measureReference(reference, file, model));
   }
   const wrong = [...ours, ...theirs].find((each) => each.verdict !== verdict && each.verdict !== 'unknown');
   if (wrong !== undefined) throw new Error(`a history that is ${verdict} got the verdict ${wrong.verdict}`);
@@ -64,6 +62,23 @@ function compare(file: string, { model, verdict }: CommandShape): string {
   const ratios = (measure: 'cpuSeconds' | 'megabytes'): string =>
     spread(theirs.map((other, run) => other[measure] / ours[run]![measure]));
   return `${both}; ${ratios('cpuSeconds')} Faultline's time, ${ratios('megabytes')} its memory`;
+}
+
+/** Reads the verdict from the output, because a crash has the same exit code as a violation. */
+function measureFaultline(file: string): Usage {
+  const { stdout, stderr, ...usage } = measureCommand(file, [process.execPath, faultline, 'check', file]);
+  const [verdict] = /^(?:VALID|INVALID|UNKNOWN)/.exec(stdout) ?? [];
+  if (verdict === undefined) throw new Error(`faultline check printed no verdict: ${stderr}`);
+  return { ...usage, verdict: verdict.toLowerCase() };
+}
+
+/** A reference that was killed, usually for its memory, has given up. */
+function measureReference(program: string, file: string, model: string): Usage {
+  const command = [program, file, model, String(REFERENCE_SECONDS), '1'];
+  const { status, stdout, stderr, ...usage } = measureCommand(file, command);
+  if (status > SIGNAL_EXIT_BASE) return { ...usage, verdict: 'unknown' };
+  if (status !== 0) throw new Error(`${program} exited with code ${status}: ${stderr}`);
+  return { ...usage, verdict: (JSON.parse(stdout) as Pick<Usage, 'verdict'>).verdict };
 }
 
 function describe(runs: readonly Usage[]): string {
@@ -80,10 +95,14 @@ function spread(ratios: readonly number[]): string {
 /** Node.js cannot tell what a child process has used, so GNU time does. */
 function measureCommand(file: string, command: readonly string[]) {
   const log = `${file}.time`;
-  const { status, stdout, error } = spawnSync('time', ['--quiet', '-f', '%U %S %M', '-o', log, ...command], {
-    encoding: 'utf8',
-  });
+  const { status, stdout, stderr, error } = spawnSync(
+    'time',
+    ['--quiet', '-f', '%U %S %M', '-o', log, ...command],
+    {
+      encoding: 'utf8',
+    },
+  );
   if (error !== undefined) throw new Error(`GNU time could not be run; install it (${error.message})`);
   const [user = NaN, system = NaN, kilobytes = NaN] = readFileSync(log, 'utf8').split(' ').map(Number);
-  return { status: status ?? -1, stdout, cpuSeconds: user + system, megabytes: kilobytes / 1024 };
+  return { status: status ?? -1, stdout, stderr, cpuSeconds: user + system, megabytes: kilobytes / 1024 };
 }
