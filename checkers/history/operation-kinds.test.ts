@@ -59,7 +59,7 @@ it('lists events in the order of the history', () => {
   expect(nemesisEvents(history)).toEqual([1]);
 });
 
-it('classifies a changed copy anew', () => {
+it('classifies a changed copy again', () => {
   const failed = historyOf(
     { process: 0, type: 'invoke', f: 'cas', value: [1, 2] },
     { process: 0, type: 'fail', f: 'cas', found: { value: null } },

@@ -19,7 +19,7 @@ export interface SubhistoryResult extends KeyDecision {
   readonly why?: string | undefined;
 }
 
-/** `configurations` is the limit for each algorithm in this round. */
+/** `configurations` is the limit for each algorithm in this turn. */
 export interface Effort extends Limits {
   /** The only algorithm to use. Absent: all of them. */
   readonly algorithm?: string | undefined;

@@ -67,7 +67,7 @@ class GuidedSearch {
   readonly #moves: Moves;
   readonly #effort: Effort;
   readonly #columns: typeof shortKeyColumns;
-  /** The entry of the ring that is no row. */
+  /** The sentinel of the ring. */
   readonly #head: number;
   readonly #crashedCount: number = 0;
   /** The bits of a hash that are not needed for its slot among the dead ends. */

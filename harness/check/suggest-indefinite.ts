@@ -4,7 +4,7 @@ import { type Budget, type CheckResult, withDeadline } from '../../checkers/chec
 import {
   type FailedWrite,
   failedWrite,
-  failedWrites,
+  failedWriteCompletions,
 } from '../../checkers/formats/calls/assumed-outcomes.ts';
 import { errorText, mayBeUnanswered, meaningOf } from '../../checkers/history/error-meanings.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -84,7 +84,7 @@ function shownFailures(
 
 /** The failed writes with an error that has no known meaning. */
 function obscureFailures(history: History, answers: Answers): readonly FailedWrite[] {
-  return failedWrites(history)
+  return failedWriteCompletions(history)
     .filter((end) => {
       const error = history.error(end);
       return error !== undefined && history.found(end) === undefined && meaningOf(error) === undefined;

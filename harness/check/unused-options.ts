@@ -1,6 +1,6 @@
 // Options that the chosen checker does not use. They are never dropped silently.
 
-import { failedWrite, failedWrites } from '../../checkers/formats/calls/assumed-outcomes.ts';
+import { failedWrite, failedWriteCompletions } from '../../checkers/formats/calls/assumed-outcomes.ts';
 import { covers } from '../../checkers/history/error-words.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { OpError } from '../../checkers/history/operation.ts';
@@ -60,7 +60,7 @@ export function reportUnusedAnswers(
     if (subject === undefined || subjects.has(id)) continue;
     const isAboutWrites = nameOf(id) === 'indefiniteTimeouts';
     const isNamed = (end: number): boolean => failedWrite(history, end, { [id]: answer }).subject === subject;
-    if (isAboutWrites && failedWrites(history).some(isNamed)) continue;
+    if (isAboutWrites && failedWriteCompletions(history).some(isNamed)) continue;
     const isRecorded = [...history.raw.errors].some((end) =>
       covers(subject, history.error(end) as OpError, history.key(end)),
     );

@@ -28,8 +28,7 @@ export function failedWrite(history: History, end: number, answers: Answers): Fa
   };
 }
 
-/** The indexes of their completions. */
-export function failedWrites(history: History): number[] {
+export function failedWriteCompletions(history: History): number[] {
   const ends = completionsWhere(history, ({ outcome }) => outcome === 'fail');
   return [...ends].filter(
     (end) => !isRead({ f: history.f(end), value: history.value(history.partner(end)) ?? null }),
@@ -40,7 +39,7 @@ export function failedWrites(history: History): number[] {
 export function withAssumedOutcomes(loaded: LoadedHistory, answers: Answers = {}): LoadedHistory {
   if (!Object.keys(answers).some((id) => nameOf(id as QuestionId) === 'indefiniteTimeouts')) return loaded;
   const { history, notes } = loaded;
-  const ends = failedWrites(history).filter(
+  const ends = failedWriteCompletions(history).filter(
     (end) => answers[`indefiniteTimeouts:${failedWrite(history, end, answers).subject}`] === true,
   );
   if (ends.length === 0) return loaded;

@@ -23,7 +23,7 @@ export class DepthFirstSearch<State> {
   readonly #effort: Effort;
   readonly #transitions: Transitions<State>;
   readonly #deadEnds: DeadEnds;
-  /** The unplaced operations as a ring in order of invocation. `#head` is the entry that is no row. */
+  /** The unplaced operations as a ring in order of invocation. `#head` is its sentinel. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
   readonly #head: number;

@@ -4,7 +4,8 @@
 // The layered search leads, and pauses regularly for a turn of the depth-first search. These turns are short at first, and grow while
 // the layered search is stuck, until both do about the same work. The depth-first search also keeps its turn while it makes good
 // progress. Turns are measured in steps, so a result does not depend on the speed of the machine. The configuration limit ends the
-// layered search, and with it the turns of the other.
+// layered search, and with it the turns of the other. If the layered search runs out of memory, the other starts over alone, and
+// only the budget ends it.
 
 import type { Budget, GaveUp } from '../../checker.ts';
 import type { Model } from '../../model.ts';

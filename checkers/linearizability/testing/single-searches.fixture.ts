@@ -1,4 +1,4 @@
-// Each of the two searches as an algorithm of its own. In turns, one of them would hide the other's mistakes.
+// Each of the two searches as an algorithm of its own. In turns, one of them would hide the other's bugs.
 
 import type { Algorithm } from '../algorithm.ts';
 import { DepthFirstSearch } from '../search/depth-first-search.ts';

@@ -1,4 +1,4 @@
-// Generates histories of gets, puts and appends from a seed, like those of a key-value lab. They are linearizable by construction.
+// Generates histories of gets, puts and appends from a seed, as MIT's key-value labs record them. They are linearizable by construction.
 
 import { EFFECT, INVOKE, momentsOf } from '../../../checkers/budget/busy-clients.fixture.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
