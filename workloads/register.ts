@@ -15,6 +15,7 @@ import { reserve } from '../harness/run/generator/threads.ts';
 import { withDeletedKeys } from './deleted-keys.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { readsOnEachNode } from './final-reads.ts';
+import { withMixedDeletes } from './mixed-deletes.ts';
 import { readingDeletedKeys } from './read-deleted-keys.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
@@ -31,9 +32,13 @@ interface Bounds {
   readonly ops: number;
   readonly processes: number;
   readonly values: ValueMode;
+  readonly hasMixedDeletes?: boolean;
 }
 
-/** A long-lived key has many retired processes. Its values are unique, so these cost the checker little. */
+/**
+ * A long-lived key has many retired processes. Its values are unique, so these cost the checker little. It is never deleted, so that
+ * its final read shows a loss.
+ */
 const LONG_LIVED: Bounds = { ops: 5000, processes: 100, values: 'unique' };
 
 const read = { f: 'read' };
@@ -46,13 +51,15 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const readers = Math.min(nodes, Math.floor(threadsPerKey / 2));
   const hasCas = calls?.includes('cas') ?? true;
   /** Each key until it is replaced: readers on the first threads, writers on the others. */
-  const onKeys = (name: string, keys: (n: number) => string, { ops, processes, values }: Bounds) =>
+  const onKeys = (name: string, keys: (n: number) => string, bounds: Bounds) =>
     concurrentKeys({
       keys,
       threadsPerKey,
       stream: stream.fork(name),
       plan(_key, own) {
-        const writes = registerWrites(values, own.fork('writes'), hasCas);
+        const { ops, processes, values, hasMixedDeletes } = bounds;
+        const deletes = hasMixedDeletes === true ? [withMixedDeletes(own.fork('deletes'))] : [];
+        const writes = pipe(registerWrites(values, own.fork('writes'), hasCas), ...deletes);
         const plan =
           readers === 0 ? mix(own.fork('mix'), reads, writes) : reserve([[readers, reads]], writes);
         // Up to a tenth less, so that key changes do not coincide with faults.
@@ -60,7 +67,14 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
         return pipe(plan, limit(max), processLimit(processes));
       },
     });
-  const rotating = { ops: opsPerKey, processes: PROCESSES_PER_KEY, values: size.values };
+  // Otherwise a stale read is a violation, whatever later reads return.
+  const mayLag = size.allowsStale === true || size.isEventual === true;
+  const rotating: Bounds = {
+    ops: opsPerKey,
+    processes: PROCESSES_PER_KEY,
+    values: size.values,
+    hasMixedDeletes: !mayLag && size.hasMixedDeletes === true,
+  };
   const longLived = LONG_LIVED_KEYS.map((key) =>
     onKeys(key, (n) => (n === 0 ? key : `${key}-${n + 1}`), LONG_LIVED),
   );
@@ -69,8 +83,6 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const weight = ROTATING_SHARE * longLived.length;
   const generator = mix(stream.fork('mix'), { weight, plan }, ...longLived);
   const finalReadsOf = (key: string) => answerOfEachClient({ ...read, key });
-  // Otherwise a stale read is a violation, whatever later reads return.
-  const mayLag = size.allowsStale === true || size.isEventual === true;
   const waits = size.maxDelayMs !== undefined && mayLag;
   // Where lost writes are accepted and replicas may lag, nothing would read those keys.
   const canAddKeys = waits || !mayLag;

@@ -25,6 +25,8 @@ export interface WorkloadSize extends api.WorkloadSize {
   readonly addsOnlyOneKey?: boolean;
   /** Some registers are deleted, if the workload can check that. */
   readonly hasDeletes?: boolean;
+  /** Likewise for the registers that clients read and change all the time. */
+  readonly hasMixedDeletes?: boolean;
   /** Present where waiting costs only the nodes' system calls. */
   readonly idleWait?: { readonly systemCalls: () => number; readonly finalTimeoutMs: number };
 }

@@ -1,18 +1,18 @@
 // The versions that a test can say it was written for. harness/plan/additions/table.ts says what each adds to a test.
 
 /** Oldest first. A release is listed only if it changes what Faultline adds, or how it reads an adapter. */
-export const pinnedVersions = ['0.8'] as const;
+export const pinnedVersions = ['0.8', '0.10'] as const;
 
 export type PinnedVersion = (typeof pinnedVersions)[number];
 
-export const latestPin: PinnedVersion = '0.8';
+export const latestPin: PinnedVersion = '0.10';
 
-/** The releases since then, oldest first. They add nothing, so their numbers mean the latest pin. */
-const laterReleases = ['0.9'] as const;
+/** The releases that add nothing, each with the pin that its number means. */
+const aliases = { '0.9': '0.8' } as const satisfies Record<string, PinnedVersion>;
 
-export type LaterRelease = (typeof laterReleases)[number];
+export type PinAlias = keyof typeof aliases;
 
-const latestRelease = laterReleases.at(-1) ?? latestPin;
+const latestRelease: PinnedVersion | PinAlias = '0.10';
 
 /** The major and minor number of a version such as `'0.8'` or `'0.8.3'`. Undefined for any other value. */
 function releaseOf(value: unknown): readonly [number, number] | undefined {
@@ -26,7 +26,7 @@ export function findVersion<Version extends string>(
   value: unknown,
 ): Version | undefined {
   const release = releaseOf(value)?.join('.');
-  const meant = laterReleases.some((later) => later === release) ? latestPin : release;
+  const meant = Object.entries(aliases).find(([alias]) => alias === release)?.[1] ?? release;
   return versions.find((version) => version === meant);
 }
 

@@ -5,7 +5,7 @@ import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import type { TestPlan } from '../run/test-plan.ts';
-import { withRecordedDeletes } from './additions/recorded-deletes.ts';
+import { isHandWritten, withRecordedDeletes, withScheduledDeletes } from './additions/recorded-deletes.ts';
 import { withVersion } from './additions/recorded-version.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
@@ -50,23 +50,15 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const placed = withImageEnvironment(asked, system.system ?? asked.system);
   const recorded = placed.faults === undefined ? undefined : await recordedFaults(placed.faults);
   const given =
-    recorded === undefined
-      ? placed
-      : withVersion(
-          withRecordedDeletes(
-            withRecordedStart(placed, recorded.recording),
-            recorded.recording,
-            system.system,
-          ),
-          recorded.recording.writtenFor,
-          system.system,
-        );
+    recorded === undefined ? placed : withRecordedAdditions(placed, recorded.recording, system.system);
   const exact = recorded?.exactConfig?.(given);
   if (exact !== undefined && recorded !== undefined)
     return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };
   const recording = recorded?.recording;
+  // This is not saved, so that a repeated test warns again.
+  const scheduled = recording === undefined ? given : withScheduledDeletes(given, recording, system.system);
   const config = await withRunningNodes(
-    recording === undefined ? given : withRecording(given, recording),
+    recording === undefined ? given : withRecording(scheduled, recording),
     system.system,
   );
   refuseEndlessWarmUp(config);
@@ -108,7 +100,11 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   }));
   const aimed = { ...recording, calls };
   const script = recordedScript(aimed);
-  const summary = { ...plan.summary, ...(recording.isFinding && { isOnceEnough: true as const }) };
+  const summary = {
+    ...plan.summary,
+    ...(recording.isFinding && { isOnceEnough: true as const }),
+    ...(scheduled !== given && { scheduleDropsDeletes: true as const }),
+  };
   const repeated = {
     ...plan,
     summary,
@@ -117,6 +113,17 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     ...(recording.isOfRecovery && { samplesSmallRises: true }),
   };
   return { ...planned, plan: repeated, recording };
+}
+
+/** `loaded` is the system of the config's file. */
+function withRecordedAdditions(
+  config: TestConfig,
+  recording: FaultRecording,
+  loaded: TestConfig['system'],
+): TestConfig {
+  const started = withRecordedStart(config, recording);
+  const repeated = isHandWritten(recording) ? started : withRecordedDeletes(started, recording, loaded);
+  return withVersion(repeated, recording.writtenFor, loaded);
 }
 
 function reconnectWarnings({ system }: TestPlan, { workload, keepConnections }: TestConfig): string[] {

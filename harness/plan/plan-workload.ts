@@ -51,11 +51,12 @@ export function workloadOf(
   const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
   const { systemCalls } = environment;
   const idleWait = systemCalls && { idleWait: { systemCalls, finalTimeoutMs } };
-  const hasDeletes = system.deletesRegisters === true && asks('deletes');
+  const canDelete = system.deletesRegisters === true;
   return entry.make({
     ...sizes,
     ...idleWait,
-    hasDeletes,
+    hasDeletes: canDelete && asks('deletes'),
+    hasMixedDeletes: canDelete && asks('mixed-deletes'),
     opsPerKey: perKey,
     skipCalls,
     ...(calls && { calls }),

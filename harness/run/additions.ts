@@ -10,6 +10,7 @@ export type AdditionName =
   | 'quiet-waits'
   | 'write-once-keys'
   | 'deletes'
+  | 'mixed-deletes'
   | 'witness-key'
   | 'recovery-wait'
   | 'replica-wait'
@@ -26,6 +27,8 @@ export interface PlannedAdditions {
   readonly additions?: readonly AdditionName[];
   /** Those that the test would have had, but for `--without`. */
   readonly turnedOff?: readonly AdditionName[];
+  /** Its deletes are turned off by a hand-written schedule, and not by the user's flags. */
+  readonly scheduleDropsDeletes?: true;
   /** Absent for the built-in register. */
   readonly writtenFor?: TestVersion;
   readonly isPinned?: true;

@@ -63,7 +63,7 @@ function undisturbedCalls(
         controlSampleOf(each, adds(plan, 'error-sample')),
       );
     // The later calls only help to tell the kinds of errors apart.
-    return tallyOfWarmUp(countedCallsOf(calls, plan).filter(({ op }) => op.time < exitAt));
+    return tallyOfWarmUp(countedCallsOf(calls, plan, timeline).filter(({ op }) => op.time < exitAt));
   };
   return {
     calls: { closing: tallyFor(false), late: tallyFor(true) },

@@ -2,7 +2,7 @@
 // info (unknown). Pure.
 
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
-import { canonicalJson, isJsonObject, type Json } from '../../../checkers/json.ts';
+import { canonicalJson, isJsonObject, type Json, sameValue } from '../../../checkers/json.ts';
 import { type ErrorCode, errorKinds, isDefinite } from '../server/client-errors.ts';
 import type { Consistency } from '../server/request.ts';
 import { type JsonObject, parseObject } from './json-object.ts';
@@ -28,6 +28,12 @@ export function requestOf(call: Call, reads?: Consistency): ApiRequest {
     case 'write':
       if (call.value === undefined) throw new TypeError('a write needs a value');
       return { method: 'PUT', path, body: canonicalJson(call.value) };
+    case 'delete':
+      return {
+        method: 'POST',
+        path: '/txn',
+        body: canonicalJson({ then: [{ op: 'delete', key: call.key }] }),
+      };
     case 'cas': {
       const [from, to, ...rest] = Array.isArray(call.value) ? (call.value as readonly Json[]) : [];
       if (from === undefined || to === undefined || rest.length > 0) {
@@ -87,6 +93,8 @@ function successOutcome(call: Call, reply: JsonObject): Outcome | undefined {
     }
     case 'write':
       return reply['written'] === true ? { type: 'ok' } : undefined;
+    case 'delete':
+      return sameValue(reply['results'], [{ deleted: true }]) ? { type: 'ok' } : undefined;
     case 'cas': {
       if (reply['swapped'] === true) return { type: 'ok' };
       const found = isJsonObject(reply['found']) ? foundOf(reply['found']) : undefined;

@@ -50,7 +50,11 @@ function registerGaps(tests: readonly TestOutcome[]): readonly Omission[] {
     ({ testCase }) => (testCase.workload === 'register' && testCase.additions) || [],
   );
   if (additions.length === 0) return [];
-  return registerOmissions({ hasDeletes: additions.includes('deletes'), hasLargeValues: false });
+  return registerOmissions({
+    hasDeletes: additions.includes('deletes'),
+    hasMixedDeletes: additions.includes('mixed-deletes'),
+    hasLargeValues: false,
+  });
 }
 
 /** The warnings of the tests, which only their workers print. Those about flags are omissions. */

@@ -21,7 +21,7 @@ export function withVersion<Config extends TestConfig>(
   return current && recorded && current !== recorded ? { faultline: recorded, ...config } : config;
 }
 
-function currentVersion(config: TestConfig, system = config.system): TestVersion | undefined {
+export function currentVersion(config: TestConfig, system = config.system): TestVersion | undefined {
   if (typeof system === 'object') return versionOf({ ...config, system }, system);
   return config.bin === undefined && isBuiltIn(system) ? undefined : versionOf(config, {});
 }

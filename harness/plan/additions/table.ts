@@ -28,12 +28,16 @@ export interface Addition {
   readonly until?: TestVersion;
   /** The flag that limits a wait which cannot be turned off, because verdicts rest on it. */
   readonly limitedBy?: string;
+  /** `--without` that addition also turns this one off. */
+  readonly partOf?: AdditionName;
   readonly needs: (test: Test) => boolean;
 }
 
 /** The built-in register's simulator replays stored runs event by event, so nothing can be added to them. */
 const mayGrow = ({ environment }: Test): boolean => environment.epochMs === undefined;
 const isSimulatedStore = ({ environment }: Test): boolean => environment.simulatesController === true;
+const canDelete = ({ system, workload }: Test): boolean =>
+  system.deletesRegisters === true && workload.canDelete === true;
 const hasRandomFaults = ({ faults, config }: Test): boolean =>
   faults.length > 0 && (config.faultCalls ?? config.faults) === undefined;
 
@@ -77,7 +81,13 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
     about: 'registers that are written and deleted, and then read for the rest of the run',
     // The adapter's field asks for them, whatever the version.
     since: '0.6',
-    needs: ({ system, workload }) => system.deletesRegisters === true && workload.canDelete === true,
+    needs: canDelete,
+  },
+  'mixed-deletes': {
+    about: 'deletes in place of one in eight changes of the ordinary registers',
+    since: '0.10',
+    partOf: 'deletes',
+    needs: canDelete,
   },
   'recovery-wait': {
     about: 'a wait for every node to come back after the last heal',
@@ -145,9 +155,13 @@ function isOlder(version: TestVersion, other: TestVersion): boolean {
 
 const isPin = (version: TestVersion | undefined): boolean => pinnedVersions.some((pin) => pin === version);
 
+function isTurnedOff(name: AdditionName, { without = [] }: Pick<TestConfig, 'without'>): boolean {
+  return without.some((each) => each === name || each === additions[name].partOf);
+}
+
 /** Whether the test's version and settings ask for the row. The workload is made from this, and the rows' needs depend on the workload. */
 export function asksFor(name: AdditionName, config: ResolvedConfig, system: VersionedSystem): boolean {
-  if (config.without?.includes(name)) return false;
+  if (isTurnedOff(name, config)) return false;
   const version = versionOf(config, system);
   if (name === 'failover') {
     if (config.failoverTimeoutMs !== undefined) return config.failoverTimeoutMs > 0;
@@ -156,6 +170,10 @@ export function asksFor(name: AdditionName, config: ResolvedConfig, system: Vers
     if (config.workload === actions || (!isPin(version) && hadNoFailover(config))) return false;
   }
   if (version === undefined) return ofBuiltInRegister.includes(name);
+  return isInVersion(name, version);
+}
+
+export function isInVersion(name: AdditionName, version: TestVersion): boolean {
   const { since, until = version } = additions[name];
   return !isOlder(version, since) && !isOlder(until, version);
 }

@@ -1,13 +1,13 @@
 // The values of `--faultline` and `--without`.
 
 import { UsageError } from '../../core/errors.ts';
-import { findNewerPin, findVersion, type LaterRelease } from '../../core/pinned-versions.ts';
+import { findNewerPin, findVersion, type PinAlias } from '../../core/pinned-versions.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import type { TestVersion } from '../../run/additions.ts';
 import { keywords, oneOf, type ValueType } from '../settings/value-types.ts';
 import { additionNames, additions, testVersions } from './table.ts';
 
-type Release = TestVersion | LaterRelease;
+type Release = TestVersion | PinAlias;
 
 export const testVersion: ValueType<Release | `${Release}.${number}`, 'text'> = {
   ...oneOf(testVersions),

@@ -21,6 +21,7 @@ export function missedWithoutPin(test: Test): readonly AdditionName[] {
 const phrases: Partial<Record<AdditionName, string>> = {
   failover: 'the first failover',
   'write-once-keys': 'write-once keys',
+  'mixed-deletes': 'deletes among the other calls',
   'quiet-waits': 'slower clients in long outages',
   'error-sample': 'a larger sample of errors',
 };

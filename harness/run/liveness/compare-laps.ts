@@ -43,7 +43,7 @@ export function stalledWrite(lap: Lap, plan: JudgedPlan, timeline: Timeline): En
 export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Shortfall {
   const before = baselineOf(timeline, plan);
   const healed = healedCalls(lap, plan, timeline);
-  const calls = countedCallsOf([...before, ...healed], plan);
+  const calls = countedCallsOf([...before, ...healed], plan, timeline);
   // A sample from before the quiet time gets its own verdict, so later laps need only do as well as it did.
   const earlier = lap.isLate ? timeline.lastLaps.find(({ isLate }) => !isLate) : undefined;
   const samples = earlier === undefined ? [] : shortfallOf(earlier, plan, timeline).series.map(sampleOf);

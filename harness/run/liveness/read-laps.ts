@@ -4,6 +4,7 @@ import { groupBy } from '../../core/group-by.ts';
 import { clientNodes } from '../../core/roles.ts';
 import type { JudgedPlan } from '../verdict/recorded-facts.ts';
 import type { Lap, Timeline } from '../verdict/timeline.ts';
+import { findAbsentKeyErrors } from './absent-key-errors.ts';
 import { errorKind, isAnswer, isTimeout } from './call-errors.ts';
 import { callsBetween, type Ended, kindOfCall } from './ended-calls.ts';
 import { type LapSeries, warmUpOf } from './lap-series.ts';
@@ -32,8 +33,15 @@ export function healedCalls(lap: Lap, plan: JudgedPlan, timeline: Timeline): rea
 }
 
 /** Errors that never repeat, because their messages have names or tokens, are one kind. */
-export function countedCallsOf(ops: readonly Ended[], plan: JudgedPlan): readonly ReadCall[] {
+export function countedCallsOf(
+  ops: readonly Ended[],
+  plan: JudgedPlan,
+  timeline: Timeline,
+): readonly ReadCall[] {
   const served = clientNodes(plan);
+  const absences = findAbsentKeyErrors(timeline.history, plan);
+  const isOfAbsence = (op: Ended): boolean =>
+    absences.some(({ f, kind }) => f === op.f && kind === errorKind(op));
   const calls = ops
     .filter(({ f }) => plan.lapCalls?.includes(f))
     .map((op) => ({
@@ -42,7 +50,7 @@ export function countedCallsOf(ops: readonly Ended[], plan: JudgedPlan): readonl
       node: isTimeout(op) && served.includes(op.triedLast) ? op.triedLast : op.node,
       call: kindOfCall(op),
       client: Number(op.process) % (plan.concurrency ?? 1),
-      error: isAnswer(op) ? undefined : errorKind(op),
+      error: isAnswer(op) || isOfAbsence(op) ? undefined : errorKind(op),
       isInLap: op.isInLap,
     }));
   const byError = groupBy(calls, ({ error }) => error);

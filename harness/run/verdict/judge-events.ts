@@ -4,12 +4,14 @@ import { type ExcusedEvent, exceptionText } from '../../../checkers/excused-even
 import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import { countWriteOnceKeys } from '../../../checkers/objects/register/write-once-keys.ts';
 import { exceptionKey } from '../../core/process/summarize-exception.ts';
+import { findAbsentKeyErrors } from '../liveness/absent-key-errors.ts';
 import { isSlowWithoutFaults, lastingSlowdowns, type Slowdown } from '../liveness/slowdowns.ts';
 import { refusesAddedKeys } from './added-keys-advice.ts';
 import { type JudgedRun, roleOf } from './excuse.ts';
 import type { Ruling } from './excuses.ts';
 import { excusedEvent } from './judgement.ts';
 import {
+  absentKeyError,
   loggedException,
   misspelledField,
   slowLap,
@@ -55,6 +57,7 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
     ...keysRefused(run),
     ...keysLeftUnread(run),
     ...uncheckedDeletes(run),
+    ...errorsForAbsentKeys(run),
     ...additionsLeftOut(run),
     ...uncomparedLaps(run),
     ...slowCalls(run),
@@ -123,6 +126,15 @@ function additionsLeftOut({ plan }: JudgedRun): readonly ExcusedEvent[] {
   return leftOut.flatMap((name) =>
     excusedEvent(`the addition ${name}`, `the addition ${name} was left out`, ruling),
   );
+}
+
+function errorsForAbsentKeys({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
+  return findAbsentKeyErrors(timeline.history, plan).map(({ f, example, count }) => {
+    const signature = `\`${f}\` fails for an absent key`;
+    const result = f === 'cas' ? 'return `false`' : 'return without a value';
+    const reason = `it is only the store's answer; make the adapter's \`${f}\` ${result} in that case`;
+    return { excuse: absentKeyError.id, signature, sentence: `${signature}: ${example}`, reason, count };
+  });
 }
 
 function keysRefused({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {

@@ -134,7 +134,7 @@ export const unreadKeys = {
   level: 'warning',
   effect: 'valid',
   text: {
-    what: 'Keys that were written once or deleted, and were refused or could not be read back',
+    what: 'Keys that were written once or deleted, and were refused, left out by a fault schedule or not read back',
     nodes: 'Every node',
     howLong: 'The end of the run',
     why: 'A store may limit its keys, or be too slow to serve them all within `--final-timeout`.',
@@ -267,6 +267,18 @@ export const refusedCas = {
   },
 } as const satisfies Excuse;
 
+export const absentKeyError = {
+  id: 'absent-key-error',
+  level: 'warning',
+  effect: 'valid',
+  text: {
+    what: 'An error that a `cas` or a `delete` gets whenever its key is absent, and that no write gets',
+    nodes: 'Every node',
+    howLong: 'The whole run',
+    why: 'The adapter passes on the store’s answer as an error.',
+  },
+} as const satisfies Excuse;
+
 export const unaimedFault = {
   id: 'unaimed-fault',
   level: 'detail',
@@ -370,6 +382,7 @@ export const listedExcuses = [
   idleRaftRules,
   raftDoubt,
   refusedCas,
+  absentKeyError,
   unconnectedProgram,
   misspelledField,
   unreadSetting,

@@ -1,4 +1,4 @@
-// Says so if a test has deletes, but its run shows nothing about them.
+// Says so if a test should have checked deletes, but its run shows nothing about them.
 
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { countDeletes, type DeleteCounts } from '../../../checkers/objects/register/deleted-keys.ts';
@@ -9,10 +9,14 @@ import { excusedEvent } from './judgement.ts';
 import { unreadKeys } from './listed-excuses.ts';
 
 export function uncheckedDeletes({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {
+  if (plan.scheduleDropsDeletes) return unchecked('the fault schedule lacks `"hasDeletes": true`');
   if (!adds(plan, 'deletes') || isPartial) return [];
   const counts = countDeletes(timeline.history);
-  if (counts.read > 0) return [];
-  return excusedEvent('deletes', 'deletes were not checked', { ...unreadKeys, reason: reasonOf(counts) });
+  return counts.read > 0 ? [] : unchecked(reasonOf(counts));
+}
+
+function unchecked(reason: string): readonly ExcusedEvent[] {
+  return excusedEvent('deletes', 'deletes were not checked', { ...unreadKeys, reason });
 }
 
 function reasonOf({ attempted, acknowledged }: DeleteCounts): string {

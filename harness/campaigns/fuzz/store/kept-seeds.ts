@@ -7,9 +7,9 @@ import { plural } from '../../../../checkers/plural.ts';
 import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
 import { withoutDeletes } from '../../../plan/additions/recorded-deletes.ts';
-import type { TestConfig } from '../../../plan/config/test-config.ts';
+import { versionOfRun } from '../../../plan/additions/recorded-version.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
-import { versionOfReleasedRun } from '../../../plan/released/saved-versions.ts';
+import type { TestVersion } from '../../../run/additions.ts';
 import { awaitWriteCall } from '../../../run/await-write.ts';
 import { readSavedPlan, readSavedVersion } from '../../../run/run-directory/read-run.ts';
 import { drewOwnSizes } from '../../released/fuzz/own-sizes.ts';
@@ -49,7 +49,8 @@ export async function keptTests(
           : drawTest({ ...search, workloads: [workload] }, seed);
       const repeated = search.deletesRegisters && !hasDeletes ? withoutDeletes(config) : config;
       const key = `${workload.name} ${seed}`;
-      if (!tests.has(key)) tests.set(key, { ...defined({ faultline: version }), ...repeated });
+      const faultline = version === search.version ? undefined : version;
+      if (!tests.has(key)) tests.set(key, { ...repeated, ...defined({ faultline }) });
     }
   }
   return [...tests.values()];
@@ -58,8 +59,8 @@ export async function keptTests(
 interface DrawnTest {
   readonly seed: number;
   readonly drawn: DrawnSettings;
-  /** Present if its additions did not follow from its adapter. */
-  readonly version: TestConfig['faultline'];
+  /** The version whose additions it had. Other calls might not bring its violation about. */
+  readonly version: TestVersion | undefined;
   readonly hasDeletes: boolean;
   readonly hasOwnSize: boolean;
 }
@@ -72,7 +73,7 @@ async function readDrawnTest(directory: string): Promise<DrawnTest> {
     seed: plan.seed,
     hasDeletes,
     hasOwnSize: drewOwnSizes(await readSavedVersion(directory)),
-    version: config.faultline ?? versionOfReleasedRun(plan),
+    version: versionOfRun(plan),
     drawn: Object.fromEntries(given.map((name) => [name, config[name]])),
   };
 }

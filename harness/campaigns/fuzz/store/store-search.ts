@@ -6,6 +6,7 @@ import { UsageError } from '../../../core/errors.ts';
 import type { System } from '../../../core/system.ts';
 import { serverRoles } from '../../../core/system-roles.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
+import { versionOf } from '../../../plan/additions/table.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { resolveSettings, settingNames } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
@@ -45,8 +46,10 @@ async function plannedSearch(options: SearchOptions, onlySize?: number): Promise
     options.nodes ?? system.roles?.flatMap((role) => role.nodes) ?? (entry?.nodes.max === 1 ? 1 : onlySize);
   const [smallest, ...largerSizes] = fixedNodes === undefined ? drawnSizes(options) : [];
   const nodes = fixedNodes ?? smallest;
+  const fixed = testSettingsOf(options);
   const search: StoreSearch = {
-    fixed: testSettingsOf(options),
+    fixed,
+    version: versionOf({ ...fixed, workload: 'register' }, system),
     workloads: [],
     ...searchedFaults(system, options, nodeCount(nodes ?? 3)),
     ...defined({ nodes, maxOutageMs: options.maxOutageMs }),

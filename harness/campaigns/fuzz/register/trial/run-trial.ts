@@ -34,9 +34,11 @@ import {
 } from '../../../../../cluster/built-in/simulator/world/profile.ts';
 import type { World } from '../../../../../cluster/built-in/simulator/world/world.ts';
 import { registerSystem } from '../../../../../cluster/built-in/system/register-system.ts';
+import { registerWorkload } from '../../../../../workloads/register.ts';
 import { defined } from '../../../../core/defined.ts';
 import { Stream } from '../../../../core/random.ts';
 import type { System } from '../../../../core/system.ts';
+import type { TestConfig } from '../../../../plan/config/test-config.ts';
 import { planTest } from '../../../../plan/plan-test.ts';
 import type { TestRun } from '../../../../run/finished-run.ts';
 import { faultDescriptions } from '../../../../run/nemesis/registry.ts';
@@ -156,7 +158,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
   const keys = new Set<string>();
   const planned = planTest({
     ...size,
-    workload: workload === undefined ? 'register' : listWorkload(trial),
+    workload: workloadOf(trial),
     environment,
     system: recordKeys(systemOf(trial, profile), keys),
     nodes: scenario?.nodes ?? trial.nodes,
@@ -202,6 +204,12 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     ...watched,
     plan: { ...plan, workload: { ...plan.workload, finalGenerator }, finalMs: lastPhaseMs },
   };
+}
+
+function workloadOf(trial: Trial): TestConfig['workload'] {
+  if (trial.workload === 'list') return listWorkload(trial);
+  if (trial.hasDeletes !== true) return 'register';
+  return (size) => ({ name: 'register', ...registerWorkload({ ...size, hasMixedDeletes: true }) });
 }
 
 /** Limits the nemesis to the faults in the scenario. */

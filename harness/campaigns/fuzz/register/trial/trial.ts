@@ -50,6 +50,8 @@ export const trialShape = v.object({
       v.transform(() => 'list' as const),
     ),
   ),
+  /** Deletes take the place of some changes of the registers. */
+  hasDeletes: v.exactOptional(v.literal(true)),
   /** Clients retry commands without a reply; by default each command is sent once. */
   repeating: v.exactOptional(
     v.object({
@@ -125,6 +127,8 @@ export function drawTrial(seed: number, mutant?: Mutant): Trial {
     chunkLength: oneOf('chunks', [undefined, undefined, isLate ? 400 : 100, 400]),
     segmentBytes: unmasking.segmentBytes ?? oneOf('segments', [undefined, undefined, 1024, 4096]),
     workload: isList ? ('list' as const) : undefined,
+    // No mutant breaks deletes, and each is known to show at certain seeds.
+    hasDeletes: (!isList && mutant === undefined && draw('deletes') < 0.5) || undefined,
     repeating: repeats
       ? {
           idleMs: oneOf('idle', [60_000, 60_000, 3_000, 500, 100]),

@@ -157,12 +157,13 @@ function chooseWorkload(
 
 function configOf(
   search: OpeningSearch,
-  { steps, workloads, hasSmallThresholds, settings: chosen = {}, concurrency = 12 }: Script,
+  { steps, workloads, hasSmallThresholds, settings: chosen = {}, concurrency = 12, version }: Script,
   workload: SearchedWorkload,
   seed: number,
   load: DrawnSettings,
 ): TrialConfig {
-  const { nodes = 3, fixed, nodeNames } = search;
+  const { nodes = 3, nodeNames } = search;
+  const fixed = { ...search.fixed, ...defined({ faultline: version }) };
   const { warmUpMs = defaultWarmUpMs } = fixed;
   const { recoveryTimeoutMs = load.recoveryTimeoutMs ?? allSettings.recoveryTimeoutMs.default } = fixed;
   const { calls, endMs } = callsOf(steps, warmUpMs, majorityWaitMs(recoveryTimeoutMs));
@@ -171,7 +172,7 @@ function configOf(
       `${name}=${chosen[name] ?? ((hasSmallThresholds && smallestOf(values)) || values[0])}`,
   );
   const looksForLoss = workloads?.some((name) => name === lossWorkloads[0]) === true;
-  return trialConfig(search, workload, seed, {
+  return trialConfig({ ...search, fixed }, workload, seed, {
     nodes,
     nemesis: entriesOf(steps),
     warmUpMs,

@@ -7,6 +7,7 @@ import type { OpeningSearch } from './aims.ts';
 import { idleReads } from './idle-reads.ts';
 import { largeValues } from './large-values.ts';
 import * as meeting from './meeting-parts.ts';
+import { mixedDeletes } from './mixed-deletes.ts';
 import * as parts from './parts.ts';
 
 export interface Part {
@@ -48,6 +49,7 @@ function moreStorms(number: number, minElections: number, script: Part['script']
 export const laterParts: readonly Part[] = [
   { number: 24, name: 'storms', script: parts.storms('smallest', 'heavy') },
   { number: 0, name: 'isolated leader', script: parts.isolatedLeader },
+  { number: 37, name: 'mixed deletes', script: mixedDeletes },
   { number: 36, name: 'idle reads', script: only(isRaft, idleReads) },
   { number: 1, name: 'failing dependencies', script: parts.failingDependencies },
   { number: 2, name: 'restarts', script: parts.restartsWithoutStorms },

@@ -1,6 +1,7 @@
 // What the opening of every campaign does: a few short scripts, each aimed at one class of bugs.
 
 import { settings } from '../../../../plan/settings/settings.ts';
+import type { TestVersion } from '../../../../run/additions.ts';
 import { awaitWriteCall } from '../../../../run/await-write.ts';
 import { stormFault } from '../../../../run/nemesis/storm/conditions.ts';
 import { smallestOf } from '../draw-combination.ts';
@@ -51,6 +52,8 @@ export interface Script {
   readonly settings?: Readonly<Record<string, string>>;
   /** These take the place of the test settings that the opening would choose. */
   readonly load?: DrawnSettings;
+  /** Its test has the additions of this version, whatever the adapter and the user's flags say. */
+  readonly version?: TestVersion;
   readonly concurrency?: number;
   readonly minRate?: number;
   readonly opTimeoutMs?: number;
