@@ -17,12 +17,20 @@ const withRole = (db: object) => ({ roles: { db, app: {} }, clients: 'app' });
 const fault = { about: 'flushes', start: nothing, stop: nothing };
 
 describe('the member faultline', () => {
-  it.each(['0.8', '0.8.0', '0.8.3', '0.9', version()])('pins with %s', (faultline) => {
+  it.each([
+    ['0.8', '0.8'],
+    ['0.8.0', '0.8'],
+    ['0.8.3', '0.8'],
+    ['0.9', '0.8'],
+    ['0.10', '0.10'],
+    ['0.10.1', '0.10'],
+    [version(), expect.any(String)],
+  ])('pins with %s', (faultline, pin) => {
     for (const layout of [{}, withRole({})])
-      expect(unpinned({ faultline, ...layout })).toMatchObject({ pin: '0.8', definitionWarnings: [] });
+      expect(unpinned({ faultline, ...layout })).toMatchObject({ pin, definitionWarnings: [] });
   });
 
-  it.each(['0.10', '1.0.0'])('is refused with %s', (faultline) => {
+  it.each(['0.11', '1.0.0'])('is refused with %s', (faultline) => {
     expect(() => unpinned({ faultline })).toThrow('upgrade Faultline');
   });
 
@@ -36,7 +44,7 @@ describe('the member faultline', () => {
   ])("is the adapter's own in %o, with %i warnings", (fields, count) => {
     const { pin, definitionWarnings } = unpinned({ ...fields, helper: nothing });
     expect(pin).toBeUndefined();
-    expect(definitionWarnings).toEqual(Array(count).fill(expect.stringContaining("write faultline: '0.8'")));
+    expect(definitionWarnings).toEqual(Array(count).fill(expect.stringContaining("write faultline: '0.10'")));
   });
 });
 

@@ -13,7 +13,7 @@ async function* watch(node, call, signal) {
 }
 
 export default {
-  faultline: '0.8',
+  faultline: '0.10',
   name: 'my-kv',
   settings: { replay: [false, true] },
   start: ({ listen, settings }) =>

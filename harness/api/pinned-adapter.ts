@@ -23,12 +23,12 @@ export interface PinnedNodeFields {
 }
 
 export interface PinnedFields<Connection = StoreNode> extends PinnedNodeFields {
-  /** The version of Faultline that the adapter was written for, such as `'0.8'`. With it, an unknown or malformed field is an error. */
+  /** The version of Faultline that the adapter was written for, such as `'0.10'`. With it, an unknown or malformed field is an error. */
   readonly faultline: string;
   /** Set if no node ever takes over from the primary, so that tests do not wait for a failover. `raft: true` overrides it. */
   readonly fixedPrimary?: boolean;
   /**
-   * Removes a register's key, and returns once the store has acknowledged that. With it, the register workload also deletes keys.
+   * Removes a register's key, which may be absent, and returns once the store has acknowledged that. With it, the register workload also deletes keys.
    * `true` says that the client process, or `objects.register`, has the call `delete`.
    */
   readonly delete?:

@@ -485,4 +485,4 @@ function valueOf({ value }: Entry): unknown {
 /** By default a request may have 1.5 MiB, and a cas holds two values. */
 export const maxValueBytes = 700_000;
 
-export default { faultline: '0.8', ...etcd(), raft: true, delete: true, maxValueBytes } satisfies Store;
+export default { faultline: '0.10', ...etcd(), raft: true, delete: true, maxValueBytes } satisfies Store;

@@ -105,7 +105,7 @@ function subjectOf(key: string): string {
   return `$KV.registers.${key}`;
 }
 
-export default { faultline: '0.8', ...nats() };
+export default { faultline: '0.10', ...nats() };
 
 interface Connection {
   readonly socket: Socket;

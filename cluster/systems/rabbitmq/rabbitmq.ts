@@ -100,7 +100,7 @@ export function rabbitmq({ isQuorum = false } = {}): Store<Connection> {
   };
 }
 
-export default { faultline: '0.8', ...rabbitmq() };
+export default { faultline: '0.10', ...rabbitmq() };
 
 async function declare(
   connection: Connection,

@@ -32,7 +32,7 @@ export function tarantool({ sync = false } = {}): Store<Socket> {
   };
 }
 
-export default { faultline: '0.8', ...tarantool() };
+export default { faultline: '0.10', ...tarantool() };
 
 /** What each server runs at its start. */
 function program({ data, listen, nodes, number }: StoreNode, sync: boolean): string {

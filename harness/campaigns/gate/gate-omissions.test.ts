@@ -141,11 +141,12 @@ it.each([
 });
 
 it.each([
-  ['register', 'laps', ['Deletes of registers', 'Large values']],
-  ['register', 'deletes', ['Large values']],
-  ['set', 'laps', []],
-] as const)('a test of %s with %s has not checked %j, which is a detail', (workload, addition, expected) => {
-  const gate = gateOf([[testCase('a', { workload, additions: [addition] }), valid]]);
+  ['register', ['laps'], ['Deletes of registers', 'Large values']],
+  ['register', ['deletes'], ['Deletes among other calls', 'Large values']],
+  ['register', ['deletes', 'mixed-deletes'], ['Large values']],
+  ['set', ['laps'], []],
+] as const)('a test of %s with %j has not checked %j, which is a detail', (workload, additions, expected) => {
+  const gate = gateOf([[testCase('a', { workload, additions }), valid]]);
   expect(notChecked(gate).map((line) => line.split(':')[0])).toEqual(expected);
   expect(gateText(concludeGate(gate, '2026-01-02'))).not.toContain('Warnings');
 });

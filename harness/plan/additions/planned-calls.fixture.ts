@@ -66,6 +66,10 @@ export function historyUnder(plan: TestPlan, { refuses, forgets }: Habits = {}) 
     if (refuses?.(call, at)) return { type: 'fail', error: { code: 'refused' } };
     if (forgets?.(registers.get(key)?.at ?? at, at)) registers.delete(key);
     if (f === 'read') return { type: 'ok', value: registers.get(key)?.value ?? null };
+    if (f === 'delete') {
+      registers.delete(key);
+      return { type: 'ok' };
+    }
     const [from, to = null] = f === 'cas' ? (value as readonly Json[]) : [registers.get(key)?.value, value];
     if (from !== registers.get(key)?.value) return { type: 'fail', error: { code: 'cas-mismatch' } };
     registers.set(key, { value: to, at });

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { adds } from '../../run/additions.ts';
+import { scriptedRun } from '../../run/verdict/scripted-run.fixture.ts';
+import { uncheckedDeletes } from '../../run/verdict/unchecked-deletes.ts';
 import type { TestConfig } from '../config/test-config.ts';
 import { faultRecording } from '../faults/fault-recording.ts';
 import { planConfig } from '../plan-config.ts';
@@ -64,3 +66,35 @@ it.each<[string, Partial<TestConfig>, object, boolean]>([
   expect(adds(plan.summary, 'deletes')).toBe(hasDeletes);
   expect(warnings).toEqual([]);
 });
+
+const schedule = { format: 1, nodes: ['n1'], faults: [], seed: 1, lengthMs: 5_000, calls: [] };
+const both = ['deletes', 'mixed-deletes'];
+
+it.each<[string, object, Partial<TestConfig>, readonly string[], boolean]>([
+  ['0.10', {}, {}, both, false],
+  ['0.8', {}, {}, [], true],
+  ['0.8', { hasDeletes: true }, {}, ['deletes'], false],
+  ['0.8', {}, { without: ['deletes'] }, [], false],
+  ['0.10', {}, { without: ['deletes'] }, [], false],
+  ['0.10', { writtenFor: '0.8', hasDeletes: true }, {}, ['deletes'], false],
+  ['0.10', { writtenFor: '0.8' }, {}, [], false],
+])(
+  'under the pin %s, a fault file with %j and %j has %j',
+  async (faultline, members, config, rows, warns) => {
+    const faults = join(directory, 'schedule.json');
+    writeFileSync(faults, JSON.stringify({ ...schedule, ...members }));
+    const system = systemWith({ ...deleting, faultline });
+    const { plan } = await planConfig({
+      workload: 'register',
+      environment: 'sim',
+      system,
+      faults,
+      ...config,
+    });
+    expect(plan.summary.additions?.filter((name) => both.includes(name))).toEqual(rows);
+    const run = { ...scriptedRun([], () => true, plan.summary), isPartial: true };
+    expect(uncheckedDeletes(run).map(({ reason }) => reason.includes('hasDeletes'))).toEqual(
+      warns ? [true] : [],
+    );
+  },
+);

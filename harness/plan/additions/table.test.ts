@@ -97,8 +97,8 @@ describe('the advice to pin', () => {
         { system: 'redis', hasAdapter: false, missed: ['error-sample'] },
       ]),
     ).toEqual([
-      "mine is not pinned to a version; faultline: '0.8' in its adapter would add the first failover, write-once keys and a strict check of its fields",
-      'etcd is not pinned to a version; --faultline 0.8 would add the first failover and slower clients in long outages',
+      "mine is not pinned to a version; faultline: '0.10' in its adapter would add the first failover, write-once keys and a strict check of its fields",
+      'etcd is not pinned to a version; --faultline 0.10 would add the first failover and slower clients in long outages',
     ]);
   });
 });

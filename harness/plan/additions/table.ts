@@ -155,7 +155,7 @@ function isOlder(version: TestVersion, other: TestVersion): boolean {
 
 const isPin = (version: TestVersion | undefined): boolean => pinnedVersions.some((pin) => pin === version);
 
-function isTurnedOff(name: AdditionName, { without = [] }: Pick<TestConfig, 'without'>): boolean {
+export function isTurnedOff(name: AdditionName, { without = [] }: Pick<TestConfig, 'without'>): boolean {
   return without.some((each) => each === name || each === additions[name].partOf);
 }
 

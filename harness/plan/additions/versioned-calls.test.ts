@@ -6,6 +6,7 @@ import { addedField } from '../../../checkers/history/added-calls.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { runAvailability } from '../../../reports/model/availability.ts';
 import { runFacts } from '../../../reports/model/run-facts.ts';
+import { pinnedVersions } from '../../core/pinned-versions.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { invocations, lines } from '../../run/generator/simulate.ts';
 import { costsOf } from '../../run/verdict/costs.ts';
@@ -15,14 +16,27 @@ import { testVersions } from './table.ts';
 
 const markOf = ({ ext }: Op) => ext?.[addedField] as string | undefined;
 
-it.each(testVersions)('a test that was written for %s makes the calls that it always has', (faultline) => {
-  const plan = planWith({}, { faultline, timeLimitMs: 14_400, warmUpMs: 3_000, rate: 10 });
+function callsOf(fields: object, faultline: TestConfig['faultline']): string {
+  const plan = planWith(fields, { faultline, timeLimitMs: 14_400, warmUpMs: 3_000, rate: 10 });
   const calls = invocations(historyUnder(plan).ops).map(
     (op) => `${lines([op]).join()} ${markOf(op) ?? 'own'}`,
   );
-  const text = `${[plan.summary.additions?.join(' '), ...calls].join('\n')}\n`;
-  expect(text).toBe(readFileSync(`${import.meta.dirname}/testdata/calls-${faultline}.txt`, 'utf8'));
+  return `${[plan.summary.additions?.join(' '), ...calls].join('\n')}\n`;
+}
+
+const savedCalls = (name: string) => readFileSync(`${import.meta.dirname}/testdata/${name}.txt`, 'utf8');
+
+it.each(testVersions)('a test that was written for %s makes the calls that it always has', (version) => {
+  // Without `delete`, the pin 0.10 adds nothing.
+  expect(callsOf({}, version)).toBe(savedCalls(`calls-${version === '0.10' ? '0.8' : version}`));
 });
+
+it.each(pinnedVersions)(
+  'a test with deletes that is pinned to %s makes the calls that it always has',
+  (pin) => {
+    expect(callsOf({ faultline: pin, delete: () => {} }, undefined)).toBe(savedCalls(`deletes-${pin}`));
+  },
+);
 
 it.each([
   [[], ['failover', 'final', 'lap', 'write-once']],

@@ -1,5 +1,6 @@
 // The plan takes `raft: true` and similar fields for claims. Without a pin, the run may show that they are the adapter's own switches.
 
+import { latestPin } from '../../core/pinned-versions.ts';
 import type { OwnSwitch } from '../../core/system.ts';
 import { rolesOf } from '../../core/system-roles.ts';
 import type { PlanSummary } from '../finished-run.ts';
@@ -30,5 +31,5 @@ export function withdrawClaim(
 
   const others = (summary.misspelledFields ?? []).filter((field) => field.name !== name);
   summary.misspelledFields = [...others, { name, meant: name }];
-  return `the adapter ${plan.system.name} reads its member '${name}' itself, so Faultline ignores it; to make it a field, add faultline: '0.8'`;
+  return `the adapter ${plan.system.name} reads its member '${name}' itself, so Faultline ignores it; to make it a field, add faultline: '${latestPin}'`;
 }

@@ -13,12 +13,12 @@ const search: StoreSearch = {
   faults: ['kill', 'pause', 'membership'],
 };
 
-async function corpusWith(command: string, versions = {}): Promise<string> {
+async function corpusWith(command: string, versions = {}, members = {}): Promise<string> {
   const corpus = await mkdtemp(join(tmpdir(), 'faultline-corpus-'));
   onTestFinished(() => rm(corpus, { recursive: true }));
   const run = join(corpus, 'register-mine', '1');
   await mkdir(run, { recursive: true });
-  const plan = { ...planTest({ workload: 'register', seed: 7 }).summary, command };
+  const plan = { ...planTest({ workload: 'register', seed: 7 }).summary, command, ...members };
   await writeFile(join(run, 'run.json'), JSON.stringify({ format: 1, plan, startedAt: '', versions }));
   return corpus;
 }
@@ -49,6 +49,24 @@ describe('the tests of a campaign', () => {
       { without: ['deletes'] },
     ]);
   });
+
+  it.each([
+    ['0.8', '0.10', '0.8'],
+    ['0.10', '0.8', '0.10'],
+    ['0.10', '0.10', undefined],
+  ] as const)(
+    'repeat a finding of the pin %s under the pin %s with --faultline %s',
+    async (writtenFor, version, flag) => {
+      const corpus = await corpusWith(
+        'faultline test register --nodes 3 --nemesis kill --seed 7',
+        {},
+        { writtenFor },
+      );
+      expect((await keptTests(corpus, { ...search, version })).map(({ faultline }) => faultline)).toEqual([
+        flag,
+      ]);
+    },
+  );
 
   it.each([
     ['0.8.0', { nodes: 3, largerSizes: [] }, 5],

@@ -23,7 +23,6 @@ import { ignoredOptionWarnings } from './ignored-options.ts';
 import { keptTests } from './kept-seeds.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import { withLargeValues } from './opening/large-values.ts';
-import { canMixDeletes } from './opening/mixed-deletes.ts';
 import { firstTest, laterTests, maxOpeningTests, withParts } from './opening/opening-tests.ts';
 import { recallOrMeasure } from './recall-or-measure.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
@@ -56,7 +55,6 @@ export async function storeTarget(
   }));
   const search = {
     ...(await withLargeValues(searched, example.system.maxValueBytes)),
-    mixesDeletes: await canMixDeletes(searched),
     nodeNames: example.summary.nodes,
     roles,
     hasFixedPrimary: example.system.hasFixedPrimary === true,

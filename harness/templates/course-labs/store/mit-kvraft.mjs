@@ -2,7 +2,7 @@
 import { clerk, servers, unreliable } from './servers.mjs';
 
 export default {
-  faultline: '0.8',
+  faultline: '0.10',
   ...servers,
   name: 'mit-kvraft',
   client: clerk,

@@ -2,7 +2,7 @@
 import { clerk, send, servers, unreliable } from './servers.mjs';
 
 export default {
-  faultline: '0.8',
+  faultline: '0.10',
   ...servers,
   name: 'mit-shardkv',
   prepare: (node, signal) => send(node, { f: 'begin' }, signal),

@@ -17,8 +17,6 @@ export interface OpeningSearch extends StoreSearch {
   /** It has `availableWithMajority`. */
   readonly declaresMajority?: boolean;
   readonly hasFixedPrimary?: boolean;
-  /** It can have the trial in which deletes meet other calls. */
-  readonly mixesDeletes?: boolean;
   /** Empty if all nodes are alike. */
   readonly roles: readonly (Role & { readonly syncsLater?: boolean; readonly raft?: boolean })[];
 }

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import type { OpeningSearch } from './aims.ts';
+import { laterTests } from './opening-tests.ts';
+
+const search: OpeningSearch = {
+  fixed: { environment: 'sim', system: 'etcd', faultline: '0.8' },
+  workloads: [{ name: 'set' }, { name: 'register' }],
+  faults: ['partition', 'kill'],
+  deletesRegisters: true,
+  nodeNames: ['n1', 'n2', 'n3'],
+  roles: [],
+};
+
+it.each([1, 4])('one trial has the newer pin, and no other changes (stretch %i)', (stretch) => {
+  const tests = laterTests({ ...search, stretch });
+  const newer = tests.filter(({ config }) => config.faultline === '0.10');
+  expect(newer).toMatchObject([{ parts: ['mixed deletes'], config: { workload: 'register' } }]);
+  expect(tests.filter((test) => !newer.includes(test))).toEqual(
+    laterTests({ ...search, deletesRegisters: false, stretch }),
+  );
+});
+
+it.each<Partial<OpeningSearch>>([
+  { fixed: { without: ['deletes'] } },
+  { fixed: { without: ['mixed-deletes'] } },
+  { fixed: { consistency: 'sequential' } },
+  { workloads: [{ name: 'set' }] },
+])('a campaign with %j has no such trial', (changes) => {
+  expect(laterTests({ ...search, ...changes }).flatMap(({ parts }) => parts)).not.toContain('mixed deletes');
+});
