@@ -6,6 +6,7 @@ import { RaftpbEvidence } from '../../../checkers/raft/reading/libraries/etcd.ts
 import { labelPattern, methodOf } from '../../../checkers/raft/reading/origin.ts';
 import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
 import type { Payload } from '../traffic/payload.ts';
+import { MarshaledRaftpb } from './marshaled-raftpb.ts';
 import { Methods } from './methods.ts';
 import { type Delivery, isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
 
@@ -16,6 +17,7 @@ const notJson: RaftMessage = { type: 'other', mayHoldEntries: true };
 
 export class Exchanges {
   readonly methods = new Methods();
+  readonly marshaled = new MarshaledRaftpb();
   readonly #openMethods = new RecentMap<string, string>(maxOpenRequests);
   /** The requests with one message that have no response yet, oldest first. */
   readonly #open = new Map<string, RaftMessage>();
@@ -25,6 +27,7 @@ export class Exchanges {
 
   messagesIn(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
     const messages = this.#read(payload, channel, role);
+    this.marshaled.learn(messages);
     const method = this.#methodOf(payload, channel);
     const isResponse = payload.exchange?.isResponse === true;
     this.methods.add(method, payload.json, messages, isResponse);
@@ -51,13 +54,20 @@ export class Exchanges {
 
   #read(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
     const { exchange } = payload;
-    if (exchange === undefined) return readPayload(payload, role, { channel, raftpb: this.#raftpb });
+    if (exchange === undefined) return this.#readWithEvidence(payload, role, channel);
     const id = `${channel}.${exchange.number}`;
     return exchange.isResponse ? this.#inResponse(id, payload, role) : this.#inRequest(id, payload, role);
   }
 
+  #readWithEvidence(payload: Payload, role: RaftRole, channel?: number): readonly RaftMessage[] {
+    const { marshaled } = this;
+    return payload.raftpb === undefined
+      ? readPayload(payload, role, { channel, raftpb: this.#raftpb, marshaled })
+      : marshaled.marked(readPayload(payload, role, { channel }));
+  }
+
   #inRequest(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
-    const messages = readPayload(payload, role, { raftpb: this.#raftpb });
+    const messages = this.#readWithEvidence(payload, role);
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
     // The response to a body with several requests may answer any of them.
@@ -70,7 +80,7 @@ export class Exchanges {
 
   /** etcd/raft has no calls, so a response is a receipt, or carries messages as a request does. */
   #afterRaftpb(payload: Payload, role: RaftRole): readonly RaftMessage[] {
-    const messages = readPayload(payload, role, { raftpb: this.#raftpb });
+    const messages = this.#readWithEvidence(payload, role);
     return messages.filter((each) => each.type !== 'other' || each.mayHoldEntries);
   }
 
@@ -78,7 +88,8 @@ export class Exchanges {
     const request = this.#open.get(id);
     this.#open.delete(id);
     const mayBeRaftpb = request?.type !== 'other' || request.isTrivial;
-    if (this.#raftpb.isEstablished && mayBeRaftpb) return this.#afterRaftpb(payload, role);
+    const isRaftpb = this.#raftpb.isEstablished || this.marshaled.isEstablished;
+    if (payload.raftpb !== undefined || (isRaftpb && mayBeRaftpb)) return this.#afterRaftpb(payload, role);
     const messages = readResponse(payload, role, request);
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
@@ -109,9 +120,7 @@ function readResponse(
 function readPayload(
   { json, label }: Payload,
   role: RaftRole,
-  { request, channel, raftpb }: Delivery = {},
+  delivery: Delivery = {},
 ): readonly RaftMessage[] {
-  return json === undefined
-    ? [notJson]
-    : readMessages(json, { label, request, channel, raftpb }, role).messages;
+  return json === undefined ? [notJson] : readMessages(json, { label, ...delivery }, role).messages;
 }

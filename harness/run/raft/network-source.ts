@@ -75,7 +75,8 @@ export class NetworkSource implements MessageSource {
   }
 
   events(origin: number): Iterable<RaftEvent> {
-    return this.#exchanges.methods.withoutOthers(this.#log.events(origin));
+    const { methods, marshaled } = this.#exchanges;
+    return methods.withoutOthers(marshaled.withoutGuesses(this.#log.events(origin)));
   }
 
   #onSend(tapped: TappedMessage): readonly OnArrival[] {
@@ -95,17 +96,19 @@ export class NetworkSource implements MessageSource {
   }
 
   #messagesIn(tapped: TappedMessage): readonly RaftMessage[] {
-    const { payload, route, protocol } = tapped;
+    const { route, protocol } = tapped;
     const role = this.#roles.get(route.to);
     if (role === undefined) return [];
     if (role !== this.#roles.get(route.from)) return [unrelated];
     // Beside a Raft library's transport, gossip and forwarded calls leave no doubt.
     if (protocol?.carries === 'raft') this.#noteRaftTransport(role);
     else if (this.#rolesWithRaftTransport.has(role)) return [];
+    const payload = this.#exchanges.marshaled.resolved(tapped.payload);
     if (this.obstacle === undefined || (this.obstacle.remedy === undefined && payload.obstacle?.remedy))
       this.obstacle = payload.obstacle;
     const messages = this.#exchanges.messagesIn(payload, route.channel, role);
-    return this.#originals.withShapes(messages, tapped, role).filter((each) => !('isTrivial' in each));
+    const shaped = this.#originals.withShapes(messages, { payload, route }, role);
+    return shaped.filter((each) => !('isTrivial' in each));
   }
 
   #noteRaftTransport(role: RaftRole): void {

@@ -15,7 +15,7 @@ export class OriginalRequests {
   /** Must get each payload in order, with the messages that were read in it. */
   withShapes(
     messages: readonly RaftMessage[],
-    { payload, route }: TappedMessage,
+    { payload, route }: Pick<TappedMessage, 'payload' | 'route'>,
     role: RaftRole,
   ): readonly RaftMessage[] {
     const earlier = this.#preambles.get(route);

@@ -1,12 +1,13 @@
 // Turns JSON that a node has sent into the paper's messages, with the adapter's function for other names.
 
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
-import { isUnread, type RaftMessage } from '../../../checkers/raft/events.ts';
+import type { RaftMessage } from '../../../checkers/raft/events.ts';
 import { recognize, type Wrapping } from '../../../checkers/raft/reading/recognize.ts';
 import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
 import { errorText } from '../../core/error-text.ts';
 import type { SystemRole } from '../../core/system.ts';
 import { withUnmarshaled } from '../traffic/protocols/rafthttp/raftpb.ts';
+import { hasZeros, type MarshaledRaftpb } from './marshaled-raftpb.ts';
 
 /** The roles whose nodes may form a Raft cluster. */
 export interface RaftRole extends Pick<SystemRole, 'system' | 'nodes'> {
@@ -22,6 +23,8 @@ export function isUnrelated(message: RaftMessage): boolean {
 
 export interface Delivery extends Wrapping {
   readonly channel?: number | undefined;
+  /** Without it, marshaled messages are read only if they have their zeros. */
+  readonly marshaled?: MarshaledRaftpb | undefined;
 }
 
 interface Reading {
@@ -51,10 +54,15 @@ export function readMessages(
   };
 }
 
-function readUnmapped(json: Json, wrapping: Wrapping): readonly RaftMessage[] {
+function readUnmapped(json: Json, wrapping: Delivery): readonly RaftMessage[] {
   const messages = recognize(json, wrapping);
-  const decoded = messages.every(isUnread) ? withUnmarshaled(json) : undefined;
-  return decoded === undefined ? messages : recognize(decoded, wrapping);
+  // A short message in base64 may look like a word, and its envelope like one that holds nothing.
+  if (messages.some(({ type }) => type !== 'other')) return messages;
+  const { label, request, marshaled } = wrapping;
+  const decoded = withUnmarshaled(json, (each) => marshaled?.accepts(each) ?? hasZeros(each));
+  if (decoded === undefined) return messages;
+  const read = recognize(decoded, { label, request });
+  return marshaled?.marked(read) ?? read;
 }
 
 function isEmpty(json: Json | undefined): boolean {

@@ -1,6 +1,7 @@
 // What a decoder finds in the bytes between two nodes.
 
 import type { Json } from '../../../checkers/json.ts';
+import type { Unmarshaled } from './protocols/rafthttp/raftpb.ts';
 
 /** Why bytes could not be read. It is saved and shown, so it must not quote them. */
 export interface Obstacle {
@@ -14,6 +15,8 @@ export interface Obstacle {
 export interface Payload {
   /** Absent if it could not be read. */
   readonly json?: Json | undefined;
+  /** Its bytes, decoded as etcd/raft's message. Only the run shows whether they are one. */
+  readonly raftpb?: Unmarshaled | undefined;
   readonly obstacle?: Obstacle;
   /** Text that may name its type: the path of its HTTP request, its RPC method, or the word before it. */
   readonly label?: string | undefined;

@@ -5,7 +5,7 @@ import { type JsonObject, Members } from '../members.ts';
 import { libraryEntries } from './log-entries.ts';
 
 /** The types that travel between nodes. */
-const types = {
+export const types = {
   MsgProp: 2,
   MsgApp: 3,
   MsgAppResp: 4,
@@ -60,6 +60,13 @@ function fitsRaftpb(members: Members): boolean {
   return typeNumbers.has(members.get('type')) && members.hasOnly(fields);
 }
 
+interface Likeness {
+  /** It is the struct with its zeros. */
+  readonly isWhole: boolean;
+  /** The library could have sent it. */
+  readonly fits: boolean;
+}
+
 /**
  * Without its zeros, a vote is only `{type: 6, to, from, term}`, which may mean anything in another store. So such messages count
  * only if the run began as the library begins, and while all messages with a type, a sender and a term fit the struct.
@@ -71,14 +78,14 @@ export class RaftpbEvidence {
     return this.#isRaftpb === true;
   }
 
-  /** Must get the messages in order. */
-  accepts(members: Members): boolean {
-    if (isWholeRaftpb(members)) {
+  /** Must get the messages in order. Without `likeness`, the names of the members decide. */
+  accepts(members: Members, likeness?: Likeness): boolean {
+    if (likeness?.isWhole ?? isWholeRaftpb(members)) {
       this.#isRaftpb = true;
       return true;
     }
     if (this.#isRaftpb === false || !members.hasOwn('type') || !members.hasOwn('from')) return false;
-    const fits = fitsRaftpb(members);
+    const fits = likeness?.fits ?? fitsRaftpb(members);
     if (members.hasOwn('term')) this.#isRaftpb = fits && (this.#isRaftpb ?? mayBeFirst(members));
     return fits && this.isEstablished;
   }

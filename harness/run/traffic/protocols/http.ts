@@ -37,11 +37,11 @@ const readJsonBody: MessageReader = function* (input, { request, status, headers
   function* readObjects(body: Input): Reading {
     const length = Number(headers.get('content-length'));
     const mayBeRaftpb = length <= maxMessageBytes && mayBeginRaftpb(yield* body.peek(1));
-    const json = mayBeRaftpb ? unmarshal(yield* body.peek(length)) : undefined;
-    if (json !== undefined) {
+    const raftpb = mayBeRaftpb ? unmarshal((yield* body.peek(length)).subarray(0, length)) : undefined;
+    if (raftpb !== undefined) {
       yield* body.pass(length);
       hasPayload = true;
-      return body.emit({ json, label: path, exchange });
+      return body.emit({ raftpb, label: path, exchange });
     }
     const scanner = new JsonScanner(path);
     for (;;) {
