@@ -8,8 +8,8 @@ import { OldTermSurvey } from './old-term-grants.ts';
 import { Poll } from './poll.ts';
 
 export interface ElectionHabits {
-  /** The nodes that ever campaign or grant a vote. The others may be learners. */
-  readonly voters: ReadonlySet<string>;
+  /** The nodes that ever campaign or grant a vote, each with the time at which it first does. The others may be learners. */
+  readonly voters: ReadonlyMap<string, number>;
   /** Voters record the votes that they send. */
   readonly showsSentVotes: boolean;
   /** Candidates may ask twice, and nothing marks the first round as a pre-vote. */
@@ -39,7 +39,7 @@ interface NodeState {
 }
 
 export class ElectionSurvey {
-  readonly #voters = new Set<string>();
+  readonly #voters = new Map<string, number>();
   readonly #nodes = new DefaultMap<string, NodeState>(() => ({
     campaigns: new DefaultMap<number, Campaign>(() => ({})),
   }));
@@ -76,13 +76,13 @@ export class ElectionSurvey {
   }
 
   #addRequest(
-    { kind, node }: Transfer,
+    { kind, node, time }: Transfer,
     { term, last, omitsIndex, isPreVote }: VoteRequest,
     state: NodeState,
   ): void {
     this.#marksRequests ||= isPreVote === true;
     if (kind === 'receive') return;
-    this.#voters.add(node);
+    this.#addVoter(node, time);
     if (isPreVote) {
       state.preVoteTerm = term;
       return;
@@ -96,10 +96,14 @@ export class ElectionSurvey {
       campaign.lastIndex = Math.max(last.index, campaign.lastIndex ?? -1);
   }
 
-  #addReply({ kind, node, peer }: Transfer, { granted, isPreVote }: VoteReply): void {
+  #addReply({ kind, node, peer, time }: Transfer, { granted, isPreVote }: VoteReply): void {
     this.#marksReplies ||= isPreVote === true;
     this.#showsSentVotes ||= kind === 'send';
-    if (granted) this.#voters.add(node).add(peer);
+    if (granted) for (const each of [node, peer]) this.#addVoter(each, time);
+  }
+
+  #addVoter(node: string, time: number): void {
+    if (!this.#voters.has(node)) this.#voters.set(node, time);
   }
 
   #addAppend({ term, prev }: Append, { campaigns }: NodeState): void {

@@ -36,8 +36,8 @@ export class Majorities {
   readonly #everVoting: ReadonlySet<string>;
   /** The store changes its members unasked after the cluster has started, or may have in entries that were not read. */
   readonly #changesItself: boolean;
-  /** The nodes that any requested change may remove. */
-  readonly #targets: ReadonlySet<string>;
+  /** They vote only after a request may have replaced them, so they may have begun as learners. */
+  readonly #promotable: ReadonlySet<string>;
   /** The changes that are still to come, last first. */
   readonly #requested: RequestedChange[];
   readonly #logged: LoggedChange[];
@@ -54,8 +54,12 @@ export class Majorities {
       ({ time }) => time === undefined || !requested.some((change) => isKnownToCover(change, time)),
     );
     this.doubtsOnlyUnreadEntries = requested.length === 0 && unasked.length > 0 && unasked.every(isUnread);
-    this.#targets = new Set(requested.flatMap(({ targets }) => targets));
-    this.#everVoting = voters;
+    this.#promotable = new Set(
+      requested.flatMap(({ from, targets }) =>
+        targets.filter((node) => from <= (voters.get(node) ?? Infinity)),
+      ),
+    );
+    this.#everVoting = new Set(voters.keys());
     this.#changesItself = unasked.some(({ time = 0 }) => time >= 0);
     this.#logged = (this.#changesItself ? loggedChanges : unasked).toReversed();
     this.#requested = requested.toReversed();
@@ -68,7 +72,8 @@ export class Majorities {
     const [sender, receiver] = kind === 'send' ? [node, peer] : [peer, node];
     if (message.type === 'vote') {
       // Some stores ask learners too. A node that votes later may be one now, if some change can promote it.
-      const isStatic = !this.#voters.haveChanged && this.#logged.length === 0 && !this.#targets.has(receiver);
+      const isStatic =
+        !this.#voters.haveChanged && this.#logged.length === 0 && !this.#promotable.has(receiver);
       const isTimely = !this.#isAhead(message);
       this.#addParticipant(sender, message, isTimely);
       this.#addParticipant(receiver, message, isTimely && (message.isForVoter ?? isStatic));
@@ -97,8 +102,7 @@ export class Majorities {
   ): void {
     if (!this.#everVoting.has(node)) return;
     if (isVoter) this.#voters.addElector(node, term, last);
-    // A request may leave a single voter among learners.
-    else if (this.#targets.size === 0) this.#voters.addBystander(node, term);
+    else this.#voters.addBystander(node, term);
   }
 
   #addRequest({ node, peer }: MessageStep, { term, last, isForVoter }: VoteRequest): void {
@@ -195,8 +199,7 @@ export class Majorities {
     const confirmed = isCurrent ? this.#voters.confirmedIn(mandate.term).length : 0;
     // The node that joined last may be missing from this leader's configuration.
     const hasGrown = confirmed > (this.#firstVoterCount ?? 0);
-    const mayChange = this.#voters.haveChanged || this.#logged.length > 0;
-    const minSize = mayChange ? Math.min(mandate.voters.length, minSelfMadeSize) : 0;
+    const minSize = Math.min(mandate.voters.length, minSelfMadeSize);
     const quorum = Math.min(this.#quorumOf(confirmed), majorityOf(confirmed - Number(hasGrown)));
     mandate.quorum = Math.max(quorum, majorityOf(minSize));
   }

@@ -12,6 +12,8 @@ type Since = Map<string, number>;
 export class Voters {
   /** They have taken part in an election, and the test has not removed them since. */
   readonly #presumed: Since = new Map();
+  /** They were only asked, or have only granted a vote. Undefined once a request may have left a single voter among learners. */
+  #bystanders: Since | undefined = new Map();
   /** They are known to vote since the last change. */
   readonly #confirmed: Since = new Map();
   /** They were confirmed before a requested change. */
@@ -25,7 +27,11 @@ export class Voters {
   haveChanged = false;
 
   presumedIn(term: number): readonly string[] {
-    return nodesIn(this.#presumed, term).filter((node) => !this.#targets?.includes(node));
+    const nodes = new Set([
+      ...nodesIn(this.#presumed, term),
+      ...nodesIn(this.#bystanders ?? new Map(), term),
+    ]);
+    return [...nodes].filter((node) => !this.#targets?.includes(node));
   }
 
   confirmedIn(term: number): readonly string[] {
@@ -50,7 +56,7 @@ export class Voters {
 
   /** The node was asked for its vote, or has granted it, as a learner may too. */
   addBystander(node: string, term: number): void {
-    include(this.#presumed, node, term);
+    if (this.#bystanders !== undefined) include(this.#bystanders, node, term);
   }
 
   /** The node votes in the configuration of a candidate whose log ends with `last`, if the message gives that. */
@@ -79,6 +85,7 @@ export class Voters {
     for (const [node, term] of this.#confirmed) include(this.#undisturbed, node, term);
     this.#beginChange();
     this.#targets = targets;
+    if (targets.length > 0) this.#bystanders = undefined;
   }
 
   #beginChange(): void {
@@ -92,6 +99,7 @@ export class Voters {
     const outside = known.filter((node) => members?.includes(node) === false);
     for (const node of [...outside, ...rejoined]) {
       this.#presumed.delete(node);
+      this.#bystanders?.delete(node);
       this.#undisturbed.delete(node);
       this.#removed.set(node, outside.includes(node) ? 'outside' : 'rejoined');
     }

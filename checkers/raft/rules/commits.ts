@@ -163,7 +163,9 @@ export class CommitRules {
     if (tellers.length === 0) return false;
     // In files, another leader's lines may be missing, or come later.
     if (source === 'files' || reigns.some((earlier) => hasCommitted(earlier, 'possible'))) return true;
-    return [...dialect.voters, ...tellers].some((node) => this.#mayHaveLedUnseen(node, minTerm, reign.term));
+    return [...dialect.voters.keys(), ...tellers].some((node) =>
+      this.#mayHaveLedUnseen(node, minTerm, reign.term),
+    );
   }
 
   /** Whether the node may have led a term from `minTerm` up to `endTerm` whose appends are all unread. */
