@@ -409,10 +409,10 @@ it('reads only the struct of an envelope that is set', () => {
   expect(recognize(unset)).toMatchObject([{ type: 'other' }]);
 });
 
-it('takes an entry for a configuration only if its list of members is set', () => {
+it("notes an entry's list of members only if it is set", () => {
   const entries = [[], ['n1']].map((members) => ({ term: 1, members }));
   expect(recognize({ term: 1, prevLogIndex: 0, entries })).toEqual([
-    expect.objectContaining({ entries: [{ term: 1 }, { term: 1, isConfiguration: true }] }),
+    expect.objectContaining({ entries: [{ term: 1 }, { term: 1, memberFields: [expect.anything()] }] }),
   ]);
 });
 

@@ -64,4 +64,10 @@ export class IndexSet {
     this.#words.set(key, word | bit);
     this.size++;
   }
+
+  /** In no particular order. */
+  *[Symbol.iterator](): Generator<number> {
+    for (const [key, word] of this.#words)
+      for (let bit = 0; bit < 32; bit++) if ((word >>> bit) & 1) yield key * 32 + bit;
+  }
 }

@@ -16,6 +16,18 @@ export interface RaftEntry {
   readonly bytesHash?: string;
   /** It may change the members of the cluster. */
   readonly isConfiguration?: true;
+  /** Only the whole run shows whether they mark such a change. */
+  readonly memberFields?: readonly MemberField[];
+}
+
+/** A field of an entry whose name suggests the cluster's members, or that gives a type with such a name. */
+export interface MemberField {
+  /** A hash, since the name may be the store's data. */
+  readonly name: string;
+  /** Of its value. */
+  readonly hash: string;
+  /** The value is an array or an object. */
+  readonly isList?: true;
 }
 
 /** How a message traveled. An asterisk stands for each part of a path that may be the store's data. */

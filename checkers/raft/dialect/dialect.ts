@@ -57,6 +57,7 @@ class Survey {
 
   result(): Dialect {
     const elections = this.#elections.result();
+    for (const entry of this.#changes.resolveFields()) this.#backlogs.addConfiguration(entry);
     return {
       ...this.#spelling.result(),
       ...elections,

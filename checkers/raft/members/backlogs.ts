@@ -1,6 +1,6 @@
 // Finds the commits that a leader made while its log may have had entries that it never sent. One of those may have removed a member.
 
-import { endOf, type Transfer } from '../events.ts';
+import { endOf, type Position, type Transfer } from '../events.ts';
 
 export class Backlogs {
   /** By term, the highest index that its leader has sent. */
@@ -16,16 +16,20 @@ export class Backlogs {
     if (end === undefined) return;
 
     const configurationAt = entries.findLastIndex(({ isConfiguration }) => isConfiguration);
-    if (configurationAt >= 0) {
-      this.#hasConfigurations = true;
-      // The next change cannot begin before this one is committed.
-      this.#clear(term, end - entries.length + configurationAt);
-    }
+    if (configurationAt >= 0)
+      this.addConfiguration({ term, index: end - entries.length + configurationAt + 1 });
 
     if (end < (this.#sent.get(term) ?? -Infinity)) return;
     this.#sent.set(term, end);
     // A small batch may have reached a limit in bytes, and a heartbeat may be empty because entries are in flight.
     if (entries.length === 0 && commit === end) this.#clear(term, end);
+  }
+
+  /** The leader of this term has sent a configuration entry with this index. */
+  addConfiguration({ term, index }: Position): void {
+    this.#hasConfigurations = true;
+    // The next change cannot begin before this one is committed.
+    this.#clear(term, index - 1);
   }
 
   #clear(term: number, index: number): void {

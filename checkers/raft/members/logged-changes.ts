@@ -3,6 +3,7 @@
 
 import { DefaultMap, IndexSet } from '../collections.ts';
 import { type Append, isUnread, type Position, type Transfer } from '../events.ts';
+import { markedByFields, type SightedEntry } from './member-fields.ts';
 
 export interface LoggedChange extends Position {
   /** When the entry was first seen. Absent if it stands for entries that were not read. */
@@ -14,10 +15,22 @@ class TermEntries {
   readonly read = new IndexSet();
   /** By index. */
   readonly configurations = new Map<number, LoggedChange>();
+  /** By index, the entries that have fields named after members. */
+  readonly withFields = new Map<number, Omit<SightedEntry, 'beginsTerm'>>();
   /** Undefined until an append shows the entry before it. */
   firstIndex: number | undefined;
   /** The highest index that any message has named. */
   lastIndex = 0;
+
+  /** In order. */
+  sighted(term: number): readonly SightedEntry[] {
+    const indexes = [...new Set([...this.read, ...this.withFields.keys()])].sort((a, b) => a - b);
+    return indexes.map((index, place) => ({
+      ...(this.withFields.get(index) ?? { index, term }),
+      ...(this.configurations.has(index) && { isConfiguration: true }),
+      beginsTerm: place === 0,
+    }));
+  }
 
   get areAllRead(): boolean {
     return this.lastIndex === 0 || this.read.size > this.lastIndex - (this.firstIndex ?? -Infinity);
@@ -48,11 +61,13 @@ export class ChangeSurvey {
 
   #addAppend({ term: leaderTerm, prev = { index: 0, term: 0 }, entries }: Append, time: number): void {
     this.#name(prev);
-    for (const [i, { term, isConfiguration }] of entries.entries()) {
+    for (const [i, { term, isConfiguration, memberFields }] of entries.entries()) {
       const index = prev.index + 1 + i;
       const ofTerm = this.#name({ index, term: term || leaderTerm });
       if (isConfiguration && !ofTerm.configurations.has(index))
         ofTerm.configurations.set(index, { index, term: term || leaderTerm, time });
+      if (memberFields && !ofTerm.withFields.has(index))
+        ofTerm.withFields.set(index, { index, term: term || leaderTerm, time, memberFields });
       if (term === 0) this.#hasUnreadEntries = true;
       else ofTerm.read.add(index);
       if ((entries[i - 1] ?? prev).term < term) ofTerm.firstIndex ??= index;
@@ -69,6 +84,15 @@ export class ChangeSurvey {
     // A change is never the first entry of a log.
     const mayHideChange = term >= this.#firstUnreadTerm && !areAllRead && lastIndex > 1;
     return term < this.#firstTerm && !mayHideChange;
+  }
+
+  /** Adds the configurations that only their fields mark, and returns them. Must be called after the last message. */
+  resolveFields(): readonly Position[] {
+    const terms = [...this.#terms].sort(([a], [b]) => a - b);
+    if (terms.every(([, { withFields }]) => withFields.size === 0)) return [];
+    const marked = [...markedByFields(terms.flatMap(([term, entries]) => entries.sighted(term)))];
+    for (const entry of marked) this.#terms.of(entry.term).configurations.set(entry.index, entry);
+    return marked;
   }
 
   /** In order of term and index. */

@@ -6,7 +6,7 @@ const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const configuration = { type: 'configuration' };
 
 /** Five nodes with one log, of which n1 leads term 1. */
-function fiveNodes(votersOnly = false) {
+function fiveNodes(votersOnly = false, firstVotes = all.length) {
   const nodes = network();
   const log: { term: number }[] = [];
   const requestedChanges: RequestedChange[] = [];
@@ -48,10 +48,12 @@ function fiveNodes(votersOnly = false) {
       });
       for (let i = 0; i < 2; i++) cluster.commit(members);
     },
+    /** A vote that comes too late to matter. */
+    voteLate: (voter: string) => nodes.send(voter, leader, { term, voteGranted: true }),
     findings: () => nodes.findings({ requestedChanges }),
     rules: () => nodes.rules({ requestedChanges }),
   };
-  cluster.elect(all);
+  cluster.elect(all, firstVotes);
   return cluster;
 }
 
@@ -70,7 +72,101 @@ describe('entries that only state the members', () => {
   });
 });
 
+describe('a field that is named after members', () => {
+  type Fields = (index: number) => object;
+
+  function withEntries(fieldsAt: Fields) {
+    const c = fiveNodes();
+    for (let index = 1; index <= 60; index++) c.commit(all, fieldsAt(index));
+    return c;
+  }
+
+  it.each<[string, Fields]>([
+    ['one ID', () => ({ memberId: 'n1' })],
+    ["the proposer's ID", (index) => ({ memberId: 1 + (index % 3) })],
+    ["a client's ID in its command", (index) => ({ command: { voter_id: `client-${index}` } })],
+    ['a version', () => ({ configVersion: 1 })],
+    ['the same members', () => ({ members: all })],
+    ['an operation on a set', (index) => ({ op: 'addMember', value: index })],
+    ['an ID, except in every fifth entry', (index) => (index % 5 === 0 ? {} : { memberId: 'n1' })],
+  ])('changes nothing if it is in most entries: %s', (_, fieldsAt) => {
+    const c = withEntries(fieldsAt);
+    expect(c.findings().doubts).toEqual([]);
+    c.commit(first(2), fieldsAt(61));
+    expect(c.rules()).toEqual(['commit-without-majority']);
+  });
+
+  it('changes nothing if each leader writes its own ID', () => {
+    const c = fiveNodes();
+    c.commit(all, { memberId: 'n1' });
+    c.elect(all.toReversed());
+    c.commit(['n4', 'n5'], { memberId: 'n5' });
+    expect(c.rules()).toEqual(['commit-without-majority']);
+  });
+
+  it.each<[string, object, object]>([
+    ['is only in the changes', {}, { op: 'remove', memberId: 'n5' }],
+    ['has a type beside it', { memberId: 'n1' }, { memberId: 'n1', type: 'removeNode' }],
+    ['has a list beside it', { memberId: 'n1' }, { memberId: 'n1', voters: first(3) }],
+    ['lists other members', { members: all }, { members: first(3) }],
+    ['has another version', { configVersion: 1 }, { configVersion: 2 }],
+  ])('may change the members if it %s', (_, ordinary, change) => {
+    const c = withEntries(() => ordinary);
+    for (let i = 0; i < 2; i++) c.commit(all, change);
+    c.commit(first(2), change);
+    expect(c.rules()).toEqual([]);
+  });
+
+  it('may list other members in the first entry of a term', () => {
+    const c = withEntries(() => ({ members: all }));
+    c.elect(all);
+    c.commit(first(2), { members: first(3) });
+    c.commit(first(2), { members: first(3) });
+    expect(c.rules()).toEqual([]);
+  });
+});
+
 describe('a requested change', () => {
+  function replaceAll(c: ReturnType<typeof fiveNodes>): void {
+    for (const node of all.slice(1)) {
+      c.request(
+        node,
+        all.filter((each) => each !== node),
+      );
+      c.request(node, all);
+    }
+    c.elect(all);
+    c.commit(all);
+  }
+
+  it('does not excuse an earlier leader that had only its own vote', () => {
+    const c = fiveNodes(false, 1);
+    c.commit(all);
+    replaceAll(c);
+    expect(c.findings().breaches).toMatchObject([{ fact: 'n1 led term 1 with only its own vote' }]);
+  });
+
+  it.each([
+    ['had voted before', all.slice(2), ['leader-without-majority']],
+    ['may have been learners', [], []],
+  ])('of nodes that %s leaves an earlier election by two with %j', (_, lateVoters, rules) => {
+    const c = fiveNodes(false, 2);
+    c.commit(all);
+    lateVoters.forEach(c.voteLate);
+    replaceAll(c);
+    expect(c.rules()).toEqual(rules);
+  });
+
+  it('may leave one voter among learners that were asked for votes', () => {
+    const c = fiveNodes(false, 2);
+    c.commit(all);
+    c.request('n2', ['n1', ...all.slice(2)]);
+    c.elect(['n1']);
+    c.commit(['n1']);
+    replaceAll(c);
+    expect(c.rules()).toEqual([]);
+  });
+
   it('does not excuse an earlier commit', () => {
     const c = fiveNodes();
     c.commit(first(2));

@@ -35,6 +35,12 @@ export function commandHashes(entry: JsonObject): Pick<RaftEntry, 'hash' | 'byte
   return sums.opaque === 0 ? { hash } : { hash, bytesHash: sums.opaque.toString(36) };
 }
 
+export function valueHash(value: Json): string {
+  const sums: Sums = { decoded: 0, opaque: 0 };
+  addMember(sums, '', value, maxNesting);
+  return ((sums.decoded + sums.opaque) >>> 0).toString(36);
+}
+
 function addMember(sums: Sums, path: string, member: Json | undefined, depth: number): void {
   if (!member || depth === 0) return;
   const value = typeof member === 'string' ? (embeddedJson(member) ?? member) : member;
