@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { Breach } from '../../../../checkers/raft/rule-names.ts';
 import { checkExecution } from './check-execution.ts';
 import { correctScenario } from './properties.ts';
 import { type Bug, bugs } from './raft/bugs.ts';
 import { type Execution, execute } from './raft/cluster.ts';
 import type { Habit } from './raft/habits.ts';
-import { fullSpelling } from './wire/spellings.ts';
+import { fullSpelling, type MemberMention, type Spelling } from './wire/spellings.ts';
 
 /** A bug strikes between requested changes in about one run of fifty, so a share of those needs more seeds. */
 const manySeeds = Array.from({ length: 2_500 }, (_, index) => index + 1);
@@ -38,6 +39,49 @@ describe.each<Bug>(['two-votes-elect', 'two-copies-commit'])('%s, after a config
     expect(found.length).toBeGreaterThan(share * affected.length);
   });
 });
+
+it.each<Bug>(['own-vote-elects', 'two-votes-elect'])(
+  'finds %s before the first requested change whenever a run that ends there shows it',
+  { timeout: 120_000 },
+  (bug) => {
+    let checked = 0;
+    for (const seed of seeds) {
+      const execution = execute({ seed, habits: ['changes-on-request'], bug });
+      const [first] = execution.requestedChanges;
+      if (first === undefined) continue;
+      const trace = execution.trace.filter(({ tick }) => tick < first.from);
+      const breach = illegalElectionIn({ ...execution, trace, requestedChanges: [] });
+      if (breach === undefined) continue;
+      expect(illegalElectionIn(execution)?.at, `seed ${seed}`).toBeLessThanOrEqual(breach.at);
+      checked++;
+    }
+    expect(checked).toBeGreaterThan(10);
+  },
+);
+
+function illegalElectionIn(execution: Execution): Breach | undefined {
+  return checkExecution(execution, fullSpelling).breaches.find(
+    ({ rule }) => rule === 'leader-without-majority',
+  );
+}
+
+it.each<[MemberMention, number]>([
+  ['leader-id', 0.95],
+  ['list', 0.95],
+  // A short run has too few IDs to tell them from the versions of a configuration.
+  ['proposer-id', 0.5],
+])(
+  'with a %s in every entry, finds more than %d of the commits on two of five',
+  { timeout: 120_000 },
+  (memberMention, share) => {
+    const executions = seeds.map((seed) => execute({ seed, habits: [], bug: 'two-copies-commit' }));
+    const countFound = (spelling: Spelling): number =>
+      executions.filter((execution) =>
+        checkExecution(execution, spelling).breaches.some(({ rule }) => rule === 'commit-without-majority'),
+      ).length;
+    expect(countFound({ ...fullSpelling, memberMention })).toBeGreaterThan(share * countFound(fullSpelling));
+  },
+);
 
 it('accepts four nodes whose run ends just before a change is sent', { timeout: 120_000 }, () => {
   let checked = 0;

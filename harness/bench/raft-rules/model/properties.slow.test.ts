@@ -4,6 +4,7 @@ import { knownMisses } from './known-misses.fixture.ts';
 import {
   acceptsChangingMembers,
   acceptsCorrectModel,
+  acceptsMentionsOfMembers,
   changingScenario,
   correctScenario,
   describeCounterexample,
@@ -28,6 +29,7 @@ const maxSearchSeed = 1_000;
 const properties: readonly [title: string, property: Property, maxSeed?: number][] = [
   ['accepts a correct model in any dialect, with any messages unreadable', acceptsCorrectModel],
   ['accepts a correct model whose members change', acceptsChangingMembers, 5_000],
+  ['accepts such a model if other fields mark its changes', acceptsMentionsOfMembers, 5_000],
   ['finds a bug in every spelling that carries the same facts', findsBugInEverySpelling],
   ['finds a breach despite unreadable messages long before it or between other nodes', keepsDoubtLocal],
 ];

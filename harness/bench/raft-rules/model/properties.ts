@@ -9,7 +9,14 @@ import { execute, type Scenario } from './raft/cluster.ts';
 import { drawHabits, type Habit } from './raft/habits.ts';
 import { drawMemberHabits } from './raft/members.ts';
 import { damageSome, drawDamage } from './wire/damage.ts';
-import { baselinesOf, describeSpelling, drawSpelling, fullSpelling } from './wire/spellings.ts';
+import {
+  baselinesOf,
+  describeSpelling,
+  drawSpelling,
+  fullSpelling,
+  memberMentions,
+  type Spelling,
+} from './wire/spellings.ts';
 
 export interface Counterexample {
   readonly problem: string;
@@ -37,8 +44,9 @@ export function withBug({ seed, habits }: Scenario, bug = randomFor(seed, 'bug')
   return { seed, bug, habits: [...new Set([...habits, ...(bugs[bug].needs ?? [])])] };
 }
 
-function checkInDrawnSpelling(scenario: Scenario): CheckedExecution {
-  return checkExecution(execute(scenario), drawSpelling(randomFor(scenario.seed, 'spelling'), scenario));
+function checkInDrawnSpelling(scenario: Scenario, choices: Partial<Spelling> = {}): CheckedExecution {
+  const spelling = drawSpelling(randomFor(scenario.seed, 'spelling'), scenario);
+  return checkExecution(execute(scenario), { ...spelling, ...choices });
 }
 
 /** A model with a bug is correct too, until the bug takes effect. */
@@ -55,8 +63,11 @@ export const acceptsCorrectModel: Property = (seed) => accepts(correctScenario(s
 
 export const acceptsChangingMembers: Property = (seed) => accepts(changingScenario(seed));
 
-function accepts(scenario: Scenario): ReturnType<Property> {
-  const readable = checkInDrawnSpelling(scenario);
+export const acceptsMentionsOfMembers: Property = (seed) =>
+  accepts(changingScenario(seed), { memberMention: randomFor(seed, 'mention').pick(memberMentions) });
+
+function accepts(scenario: Scenario, choices: Partial<Spelling> = {}): ReturnType<Property> {
+  const readable = checkInDrawnSpelling(scenario, choices);
   const { execution, spelling } = readable;
   const damage = drawDamage(randomFor(scenario.seed, 'damage'), execution.trace);
   return falseBreachIn(readable) ?? falseBreachIn(checkExecution(execution, spelling, damage)) ?? 'holds';

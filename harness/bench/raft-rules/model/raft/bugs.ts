@@ -32,8 +32,9 @@ const catalogue = {
   'reuses-index': { rules: ['diverged'] },
 } as const satisfies Readonly<Record<string, BugTraits>>;
 
-/** They take effect only with more than three voters, so they show whether the checker knows the members. */
+/** They show whether the checker knows the members. The last two take effect only with more than three voters. */
 const ofMajorities = {
+  'own-vote-elects': { rules: ['leader-without-majority'] },
   'two-votes-elect': { rules: ['leader-without-majority'] },
   'two-copies-commit': { rules: ['commit-without-majority'] },
 } as const satisfies Readonly<Record<string, BugTraits>>;

@@ -86,12 +86,15 @@ export function handleVoteReply(node: RaftNode, voter: string, reply: VoteReply)
 }
 
 function countVotes(node: RaftNode): void {
-  const { members, votes, role, world } = node;
-  const hasMajority = isMajority(members, (voter) => votes.has(voter));
-  if (!hasMajority && !(role === 'candidate' && votes.size === 2 && world.triggers('two-votes-elect')))
-    return;
+  const { members, votes } = node;
+  if (!isMajority(members, (voter) => votes.has(voter)) && !settlesForMinority(node)) return;
   if (node.role === 'pre-candidate') campaign(node, 'candidate');
   else becomeLeader(node);
+}
+
+function settlesForMinority({ role, votes, world }: RaftNode): boolean {
+  if (role !== 'candidate' || votes.size > 2) return false;
+  return world.triggers(votes.size === 1 ? 'own-vote-elects' : 'two-votes-elect');
 }
 
 function countsAsVote(node: RaftNode, { request, granted }: VoteReply): boolean {

@@ -3,7 +3,7 @@
 import type { Json } from '../../../../../checkers/json.ts';
 import { bootstrapEntry, type Entry } from '../raft/log.ts';
 import type { FollowerReply, Packet } from '../raft/messages.ts';
-import type { PrivateMark, Spelling } from './spellings.ts';
+import type { MemberMention, PrivateMark, Spelling } from './spellings.ts';
 
 export type Members = Readonly<Record<string, Json | undefined>>;
 
@@ -42,7 +42,7 @@ function ownMembers({ from, message }: Packet, spelling: Spelling): Members {
         leaderId: from,
         prevLogIndex: message.prev.index,
         prevLogTerm: message.prev.term,
-        entries: message.entries.map(entryMembers),
+        entries: message.entries.map((entry) => entryMembers(entry, spelling)),
         leaderCommit: message.commit,
       };
     case 'heartbeat':
@@ -63,12 +63,30 @@ function ownMembers({ from, message }: Packet, spelling: Spelling): Members {
   }
 }
 
-function entryMembers(entry: Entry): Json {
-  return {
-    term: entry.term,
-    command: entry.command,
-    ...((entry === bootstrapEntry || entry.members) && { type: 'configuration' }),
-  };
+function entryMembers(entry: Entry, { memberMention }: Spelling): Json {
+  const isConfiguration = entry === bootstrapEntry || entry.members !== undefined;
+  const { term, command } = entry;
+  if (memberMention !== undefined)
+    return { term, command, ...mentions[memberMention](entry, isConfiguration) };
+  return { term, command, ...(isConfiguration && { type: 'configuration' }) };
+}
+
+const mentions: Record<MemberMention, (entry: Entry, isConfiguration: boolean) => Record<string, Json>> = {
+  'leader-id': ({ term }, isConfiguration) => ({
+    memberId: `n${1 + (term % 3)}`,
+    ...(isConfiguration && { type: 'config' }),
+  }),
+  'proposer-id': ({ index }, isConfiguration) => ({
+    memberId: `n${1 + (index % 3)}`,
+    ...(isConfiguration && { type: 'config' }),
+  }),
+  'id-in-changes': (_, isConfiguration) => (isConfiguration ? { memberId: 'n1' } : {}),
+  list: (entry) => ({ members: [{ names: membersAt(entry) }] }),
+};
+
+function membersAt(entry: Entry | undefined): string {
+  if (entry === undefined) return 'as founded';
+  return entry.command === 'change' ? JSON.stringify(entry.members) : membersAt(entry.previous);
 }
 
 function replyMembers(reply: FollowerReply, spelling: Spelling): Members {

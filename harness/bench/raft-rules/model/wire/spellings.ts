@@ -63,8 +63,25 @@ const privateMarks = ['flag', 'number', 'word'] as const;
 
 export type PrivateMark = (typeof privateMarks)[number];
 
-/** A private mark replaces the member `preVote`. It is never drawn, since it hides bugs in votes. */
-export type Spelling = Chosen<typeof allChoices> & { readonly privateMark?: PrivateMark };
+/** Ways to mention members in entries, other than by the type `configuration`. */
+export const memberMentions = [
+  // Every entry has an ID, and only a change has a type.
+  'leader-id',
+  'proposer-id',
+  // Only a change has the ID, and nothing else marks it.
+  'id-in-changes',
+  // Every entry lists the members, and nothing else marks a change.
+  'list',
+] as const;
+
+export type MemberMention = (typeof memberMentions)[number];
+
+export type Spelling = Chosen<typeof allChoices> & {
+  /** It replaces the member `preVote`. It is never drawn, since it hides bugs in votes. */
+  readonly privateMark?: PrivateMark;
+  /** It is never drawn with the other choices, since a short run may not show that the field is an ordinary one. */
+  readonly memberMention?: MemberMention;
+};
 
 function choose<Lists extends Choices>(
   lists: Lists,
