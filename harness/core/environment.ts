@@ -15,8 +15,6 @@ export interface Node extends Omit<PublicNode, 'excuseExits'> {
   readonly waitsToCrash?: true;
   /** Its endpoints may accept connections while nothing listens on the node, and then close them. */
   readonly hasPortProxy?: true;
-  /** The disk space that its data directory uses. */
-  dataBytes?(): number;
   /** Streams files into a directory on this machine, even if the node is frozen or powered off. */
   copyFiles?(files: FileSet, target: string): Promise<void>;
 }

@@ -67,10 +67,10 @@ describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {
 
   it('is a violation if it is resent for ever', async () => {
     const { sentence } = await test('drops', flags);
-    expect(sentence).toMatch(/^INVALID: n2 did not catch up.* MB were sent to it in vain/);
+    expect(sentence).toMatch(/^INVALID: n2 did not catch up.* was sent a snapshot 1\d\d times/);
   });
 
-  it('may be as large as the data of its leader', async () => {
+  it('may take many final timeouts to transfer', async () => {
     const { sentence, excused = [] } = await test('huge', flags);
     expect(sentence).toMatch(/^VALID/);
     expect(excused.map(({ excuse }) => excuse)).not.toContain('unchecked-follower');

@@ -33,7 +33,6 @@ import { realTime } from '../../core/time/run-time.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
 import { sendCommand } from './commands.ts';
 import type { Moment, SharedMoment } from './crash-moments.ts';
-import { diskUsage } from './disk-usage.ts';
 import type { ShownImages } from './images/image-view.ts';
 import { SimulatedImage } from './images/simulated-image.ts';
 import { rebase } from './images/volumes.ts';
@@ -125,10 +124,6 @@ export class SimulatedMachine implements Node {
 
   argvOf(source: string): readonly string[] {
     return [process.execPath, bundledScriptPath(source)];
-  }
-
-  dataBytes(): number {
-    return diskUsage(this.dataDirectory);
   }
 
   async wipe(): Promise<void> {

@@ -5,8 +5,8 @@ import { overflow } from '../../core/traffic-tap.ts';
 import type { StatusSample } from '../status/status-file.ts';
 import { Timeline } from '../verdict/timeline.ts';
 import { awaitFollowers, type Followers } from './await-followers.ts';
-import { type FutileTraffic, futileRounds, isCutOffByLoop } from './futile-traffic.ts';
 import { positionsInMessages, positionsInStatus } from './positions.ts';
+import { findRetryLoop, isCutOffByLoop } from './retry-loops.ts';
 import { lastSignOfLag } from './signs-of-lag.ts';
 
 const nemesis = (seconds: number, f: string, value: string | null = null) =>
@@ -23,10 +23,6 @@ const timeline = new Timeline(history, { nodes: ['n1', 'n2'], faults: [], enviro
 /** n1 leads, and applies ten entries a second until the final phase. */
 const leaderAt = (seconds: number): number => 10 * Math.min(seconds, 12);
 const frozen = (seconds: number): number => leaderAt(Math.min(seconds, 5));
-
-const sending = (traffic: Partial<FutileTraffic>): Pick<Followers, 'trafficTo'> => ({
-  trafficTo: () => ({ sentBytes: 0, snapshots: 0, refusals: 0, ...traffic }),
-});
 
 /** Returns the nodes that lag or are unchecked, and the second at which the wait ended. */
 async function waitFor(
@@ -52,8 +48,7 @@ async function waitFor(
       hasVirtualTime: true,
       positions: () => ({ source: 'status', logs: positionsInStatus(samples) }),
       refresh,
-      ...sending({}),
-      dataBytesFor: () => 0,
+      retryLoopOf: () => undefined,
       lastSignOf: () => -Infinity,
       isGone: () => false,
       ...more,
@@ -93,43 +88,20 @@ it.each<[string, (seconds: number) => number | undefined]>([
   expect((await waitFor(followerAt)).lagging).toEqual([]);
 });
 
-it.each<[Partial<FutileTraffic>, number, number]>([
-  [{ snapshots: 20 }, 42, 60],
-  [{ refusals: 7_000 }, 42, 60],
-  [{ sentBytes: 500e6 }, 12, 13],
-])('ends the wait early for a node that is sent %o in vain', async (traffic, from, to) => {
-  const { lagging, seconds } = await waitFor(frozen, sending(traffic));
-  expect(lagging).toMatchObject([{ node: 'n2', ...traffic }]);
-  expect(seconds).toBeGreaterThanOrEqual(from);
-  expect(seconds).toBeLessThan(to);
-});
-
-it.each<[string, Partial<Followers>]>([
-  ['from a leader with that much data', { dataBytesFor: () => 600e6 }],
-  ['if it is encoded as text and sent twice', { dataBytesFor: () => 110e6 }],
-  ['in real time', { hasVirtualTime: false }],
-])('lets a snapshot of 800 MB finish %s', async (_, more) => {
-  const followerAt = (seconds: number) => (seconds < 100 ? frozen(seconds) : 120);
-  expect((await waitFor(followerAt, { ...sending({ sentBytes: 800e6 }), ...more })).lagging).toEqual([]);
-});
-
-it('names the bytes of a flood after the full wait in real time', async () => {
-  const atEnd = await waitFor(frozen, { ...sending({ sentBytes: 800e6 }), hasVirtualTime: false });
-  expect(atEnd).toMatchObject({ lagging: [{ node: 'n2', sentBytes: 800e6 }], seconds: 132 });
-});
-
-it('waits in full for a node that is sent less', async () => {
-  const traffic = { sentBytes: 400e6, snapshots: 10, refusals: 3_000 };
-  expect((await waitFor(frozen, sending(traffic))).seconds).toBe(612);
+it('gives a node whose leader is in a loop one final timeout', async () => {
+  const { lagging, seconds } = await waitFor(frozen, { retryLoopOf: () => ({ snapshots: 100 }) });
+  expect(lagging).toMatchObject([{ node: 'n2', snapshots: 100 }]);
+  expect(seconds).toBeGreaterThanOrEqual(42);
+  expect(seconds).toBeLessThan(50);
 });
 
 it.each([
   ['before the heal', 8, 42],
-  ['during the wait', 20, 612],
+  ['during the wait', 20, 49],
 ])('leaves a node unchecked whose status loses its index %s', async (_, until, end) => {
   const { seconds, ...atEnd } = await waitFor((time) => (time < until ? frozen(time) : undefined));
   expect(atEnd).toEqual({ lagging: [], unchecked: [{ node: 'n2', source: 'status' }] });
-  expect(seconds).toBe(end);
+  expect(Math.floor(seconds)).toBe(end);
 });
 
 it('waits for a status to show its index again', async () => {
@@ -176,12 +148,23 @@ it.each([9, 13])('keeps a node that was behind when the tap overflowed after %i 
 });
 
 it.each([
-  [20, { lagging: [], unchecked: [{ node: 'n2', source: 'messages' }] }],
-  [600, { lagging: [{ node: 'n2', unseen: 'it no longer showed its position' }], unchecked: [] }],
-])('weighs a silent node that was last sent its backlog after %i s', async (seconds, expected) => {
-  expect(await waitFor(frozen, { ...recorded(13, 6), lastSignOf: () => seconds * 1e9 })).toMatchObject(
-    expected,
-  );
+  ['never', -Infinity, 42],
+  ['early in the wait', 20, 50],
+  ['later in the wait', 112, 212],
+])('stops waiting for a silent node that was sent its backlog %s', async (_, signAt, seconds) => {
+  const more = { ...recorded(13, 6), systemCalls: () => 0, lastSignOf: () => signAt * 1e9 };
+  expect(await waitFor(frozen, more)).toEqual({
+    lagging: [],
+    unchecked: [{ node: 'n2', source: 'messages' }],
+    seconds,
+  });
+});
+
+it('neither passes nor convicts a silent node that is sent its backlog to the end', async () => {
+  expect(await waitFor(frozen, { ...recorded(13, 6), lastSignOf: () => 600e9 })).toMatchObject({
+    lagging: [{ node: 'n2', unseen: 'it no longer showed its position' }],
+    unchecked: [],
+  });
 });
 
 it.each([
@@ -205,11 +188,6 @@ it('does not forget a former leader that has never acknowledged an entry', async
   const logs = [log.map((each) => (each.isLeading && each.time < 6e9 ? { ...each, node: 'n3' } : each))];
   const { unchecked } = await waitFor(frozen, { positions: () => ({ source: 'messages', logs }) });
   expect(unchecked).toEqual([{ node: 'n3', source: 'messages' }]);
-});
-
-it('reports a node that answers nothing of what it is sent', async () => {
-  const { lagging } = await waitFor(frozen, { ...recorded(13, 6), ...sending({ sentBytes: 500e6 }) });
-  expect(lagging.map(({ node, unseen }) => [node, unseen])).toEqual([['n2', undefined]]);
 });
 
 it.each([
@@ -268,18 +246,38 @@ it.each([
   expect(lastSignOfLag(events, { node, owed: 10 })).toBe(time);
 });
 
-it('counts a snapshot as futile only if a refusal follows it', () => {
-  const refusal = append(30, false);
-  const events = [...snapshot, ...snapshot, ...refusal, ...refusal, ...snapshot, ...refusal, ...snapshot];
-  expect(futileRounds(events, 'n2', 0).snapshots).toBe(2);
-  expect(futileRounds(events, 'n2', 2).snapshots).toBe(0);
-  expect(futileRounds(events, 'n1', 0).snapshots).toBe(0);
+const rounds = (everyMs: number, eventsOf: (round: number) => RaftEvent[], length = 120): RaftEvent[] =>
+  Array.from({ length }, (_, round) =>
+    eventsOf(round).map((event) => ({ ...event, time: round * everyMs * 1e6 })),
+  ).flat();
+const snapshotWith = (more: { hash?: string; id?: string }) =>
+  exchange({ type: 'snapshot', term: 1, last: { index: 20, term: 1 }, ...more }, true);
+const [resent, refusal] = [snapshotWith({ hash: 'a' }), append(30, false)];
+
+it.each([
+  ['a snapshot', rounds(500, () => resent), { snapshots: 120 }],
+  [
+    'each chunk of a snapshot',
+    rounds(500, (i) => snapshotWith({ hash: `${i % 2}` }), 200),
+    { snapshots: 100 },
+  ],
+  ['a refused append', rounds(1, () => refusal), { refusals: 120 }],
+])('finds a loop that repeats %s', (_, events, loop) => {
+  expect(findRetryLoop(events, 'n2', 0)).toEqual(loop);
+  expect(findRetryLoop(events, 'n1', 0)).toBeUndefined();
+  expect(findRetryLoop(events, 'n2', 60e9)).toBeUndefined();
 });
 
-it('counts refusals in a tight loop, but not at the pace of heartbeats', () => {
-  const every = (ms: number): RaftEvent[] =>
-    [0, 1, 2].flatMap((round) => append(30, false).map((event) => ({ ...event, time: round * ms * 1e6 })));
-  expect([1, 10].map((ms) => futileRounds(every(ms), 'n2', 0).refusals)).toEqual([2, 0]);
+it.each([
+  ['a few attempts', rounds(500, () => resent, 99)],
+  ['chunks between refused heartbeats', rounds(50, (i) => [...snapshotWith({ hash: `${i}` }), ...refusal])],
+  ['chunks that cannot be told apart', rounds(50, () => snapshot)],
+  ['equal chunks of one streaming call', rounds(50, () => snapshotWith({ hash: 'a', id: '4.0' }))],
+  ['copies for a node that is too busy to answer', rounds(50, () => resent.slice(0, 2))],
+  ['a search through a long log', rounds(1, (i) => append(200 - i, false))],
+  ['a loop that has ended', rounds(1, (i) => (i < 110 ? refusal : heartbeat))],
+])('finds no loop in %s', (_, events) => {
+  expect(findRetryLoop(events, 'n2', 0)).toBeUndefined();
 });
 
 it.each<[string, string, (round: number) => number, boolean]>([

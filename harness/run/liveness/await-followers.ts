@@ -4,7 +4,6 @@ import { timedOutFinalPhase } from '../../../checkers/faults/final-timeout.ts';
 import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
 import type { LaggingFollower, UncheckedFollower } from '../verdict/recorded-facts.ts';
 import type { Timeline } from '../verdict/timeline.ts';
-import { type FutileTraffic, isFlood, isLoop } from './futile-traffic.ts';
 import {
   type FaultTimes,
   type Lag,
@@ -15,6 +14,7 @@ import {
 } from './lagging-followers.ts';
 import type { LogPositions } from './positions.ts';
 import { extendedWaitMs, repairFactors } from './replica-wait.ts';
+import type { RetryLoop } from './retry-loops.ts';
 
 const minPauseMs = 200;
 /** A pause, as a share of the wait so far. */
@@ -41,10 +41,8 @@ export interface Followers {
   readonly hasVirtualTime: boolean;
   readonly systemCalls?: (() => number) | undefined;
   readonly positions: () => SeenPositions;
-  readonly trafficTo: (node: string, since: number) => FutileTraffic;
-  /** The size of the largest data directory of the other nodes, or 0 if that is unknown. */
-  readonly dataBytesFor: (node: string) => number;
-  /** When a message last implied that the node is behind. */
+  readonly retryLoopOf: (node: string, since: number) => RetryLoop | undefined;
+  /** When the traffic last implied that the node is behind. */
   readonly lastSignOf: (lag: Lag) => number;
   /** Asks the nodes for their positions. */
   readonly refresh: () => Promise<void>;
@@ -109,29 +107,29 @@ function openNodes(seen: SeenPositions, wait: Wait): readonly Waited[] {
   return [...lags.flatMap((lag) => weighLag(lag, seen, wait)), ...weighUnshown(unshown, seen, wait)];
 }
 
-/** A lag counts only if something still showed it late in the wait. Otherwise the node may have caught up unseen. */
+/** A node gets the full wait only while something shows that it is behind, and its leader is not in a loop. */
 function weighLag(lag: Lag, seen: SeenPositions, wait: Wait): readonly Waited[] {
   const { node, index, owed, advancedAt, seenAt } = lag;
   const { cutOffReason, isCutOffByLoop } = seen;
   const { finalTimeoutMs } = wait;
   const since = Math.max(wait.finalAt, advancedAt);
-  const msUntil = (time: number): number => Math.floor((time - since) / nanosPerMs);
+  const msUntil = (time: number): number => Math.max(0, Math.floor((time - since) / nanosPerMs));
   const waitedMs = msUntil(wait.clock.now());
+  const shownMs = msUntil(Math.max(seenAt, wait.lastSignOf(lag)));
   const fact = { node, index, owed, waitedMs };
-  const leftMs = cutOffReason === undefined ? wait.waitMs() - waitedMs : 0;
+  // A leader may back off, so a sign holds for as long as it took to come.
+  const signExpiresMs = shownMs + Math.max(finalTimeoutMs, shownMs);
   if (cutOffReason === undefined) {
-    const traffic = wait.trafficTo(node, since);
-    // Ending the wait early saves CPU time only in the simulator.
-    const mayEnd = wait.hasVirtualTime || leftMs <= 0;
-    const isFlooded = mayEnd && isFlood(traffic.sentBytes, finalTimeoutMs, () => wait.dataBytesFor(node));
-    if (isFlooded || isLoop(traffic, { owed, waitedMs, finalTimeoutMs }))
-      return [{ fact: { ...fact, ...traffic }, leftMs: 0 }];
+    if (waitedMs >= signExpiresMs) return asUnchecked([node], seen, 0);
+    // A correct leader may retry for a while too.
+    const loop = waitedMs >= finalTimeoutMs ? wait.retryLoopOf(node, since) : undefined;
+    if (loop !== undefined) return [{ fact: { ...fact, ...loop }, leftMs: 0 }];
+    const leftMs = Math.min(wait.waitMs(), signExpiresMs) - waitedMs;
     if (leftMs > 0 || msUntil(seenAt) >= waitedMs / 2) return [{ fact, leftMs }];
   }
-  const shownMs = msUntil(Math.max(seenAt, wait.lastSignOf(lag)));
   if (isCutOffByLoop || shownMs >= Math.max(finalTimeoutMs, waitedMs / 2))
-    return [{ fact: { ...fact, unseen: cutOffReason ?? silence }, leftMs }];
-  return asUnchecked([node], seen, leftMs);
+    return [{ fact: { ...fact, unseen: cutOffReason ?? silence }, leftMs: 0 }];
+  return asUnchecked([node], seen, 0);
 }
 
 /** For nodes that have shown no position since the last heal. */

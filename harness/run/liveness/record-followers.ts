@@ -1,7 +1,6 @@
 // Connects the wait for followers to a running test.
 
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
-import type { Environment } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { Clock } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
@@ -11,13 +10,12 @@ import type { RunState } from '../run-state.ts';
 import type { StatusSampler } from '../status/sample-status.ts';
 import type { TestPlan } from '../test-plan.ts';
 import { awaitFollowers, type SeenPositions } from './await-followers.ts';
-import { futileRounds, isCutOffByLoop } from './futile-traffic.ts';
 import { positionsInMessages, positionsInStatus } from './positions.ts';
+import { findRetryLoop, isCutOffByLoop } from './retry-loops.ts';
 import { lastSignOfLag } from './signs-of-lag.ts';
 
 interface Run {
   readonly plan: TestPlan;
-  readonly environment: Environment;
   readonly time: RunTime;
   readonly state: RunState;
   readonly raft: RaftWatch;
@@ -32,7 +30,7 @@ interface Observers {
 }
 
 export async function recordFollowers(
-  { plan, environment: { nodes }, time, state, raft }: Run,
+  { plan, time, state, raft }: Run,
   { clock, sampler, extraMs, lifecycle }: Observers,
 ): Promise<void> {
   const { declaresRaft, environment } = plan.summary;
@@ -69,13 +67,12 @@ export async function recordFollowers(
       hasVirtualTime,
       systemCalls: plan.environment.systemCalls,
       positions,
-      trafficTo: (node, since) => ({
-        ...futileRounds(recording()?.events ?? [], node, since),
-        sentBytes: declaresRaft === true ? raft.bytesSentTo(node, since) : 0,
-      }),
-      dataBytesFor: (node) =>
-        Math.max(0, ...nodes.filter(({ name }) => name !== node).map((peer) => peer.dataBytes?.() ?? 0)),
-      lastSignOf: (lag) => lastSignOfLag(recording()?.events ?? [], lag),
+      retryLoopOf: (node, since) => findRetryLoop(recording()?.events ?? [], node, since),
+      lastSignOf: (lag) =>
+        Math.max(
+          lastSignOfLag(recording()?.events ?? [], lag),
+          declaresRaft === true ? raft.lastBulkTransferTo(lag.node) : -Infinity,
+        ),
       refresh: async () => sampler?.sampleAgain(),
       isGone: (node) => !isBack(node) || lifecycle.isGone(node),
     },

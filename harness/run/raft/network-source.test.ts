@@ -133,3 +133,28 @@ test("beside a Raft library's transport, only damage to that transport leaves do
   expect(unread(gossip, ...raft, gossip)).toHaveLength(0);
   expect(unread(...raft, ...talk(0, [caller('\xff')]))).toEqual([{ type: 'other', mayHoldEntries: true }]);
 });
+
+test('a snapshot has the same hash only if it is sent again', () => {
+  const hashOf = (more: object): string | undefined => {
+    const [sent] = call('/snapshot', {
+      term: 1,
+      lastIncludedIndex: 9,
+      lastIncludedTerm: 1,
+      data: 'x',
+      ...more,
+    }).sent;
+    return sent?.type === 'snapshot' ? sent.hash : 'no snapshot';
+  };
+  expect(hashOf({ offset: 0 })).toBe(hashOf({ offset: 0 }));
+  expect(hashOf({ offset: 0 })).not.toBe(hashOf({ offset: 1 }));
+  expect(hashOf({ done: false })).toBeUndefined();
+});
+
+test('unreadable bytes are a bulk transfer once they reach a megabyte in a second', () => {
+  const half = talk(0, [caller('\xff'.repeat(500_000))]);
+  const lastTimeTo = (node: string, ...traffic: object[]) =>
+    record(...open(0), ...traffic).source.bulkTransfers.lastTimeTo(node);
+  expect(lastTimeTo('n2', ...half)).toBe(-Infinity);
+  expect(lastTimeTo('n2', ...half, ...half)).toBe(4);
+  expect(lastTimeTo('n1', ...half, ...half)).toBe(-Infinity);
+});

@@ -7,18 +7,19 @@ import { AppendEvidence } from '../leaders/append-evidence.ts';
 import type { Obstacle } from '../traffic/payload.ts';
 import type { Project } from '../traffic/protocol.ts';
 import { type OnArrival, type TappedMessage, TrafficReader } from '../traffic/traffic-reader.ts';
+import { BulkTransfers } from './bulk-transfers.ts';
 import { Exchanges } from './exchanges.ts';
 import { entryCount, type MessageSource, maxRecordedItems } from './message-source.ts';
 import { OriginalRequests } from './original-requests.ts';
 import type { EventLog } from './packing/event-log.ts';
 import { NetworkLog } from './packing/network-log.ts';
 import { type RaftRole, unrelated } from './read-message.ts';
-import { SentBytes } from './sent-bytes.ts';
+import { withSnapshotHash } from './snapshot-hash.ts';
 
 export class NetworkSource implements MessageSource {
   readonly name = 'network';
   readonly appends = new AppendEvidence();
-  readonly sentBytes = new SentBytes();
+  readonly bulkTransfers = new BulkTransfers();
   cutOffReason: string | undefined;
   /** The tap may have missed messages from the start, so nothing can be concluded from the others. */
   isVoid = false;
@@ -63,7 +64,7 @@ export class NetworkSource implements MessageSource {
         this.appends.observe(event);
         this.#log.addStart(event);
       }
-      this.sentBytes.observe(event);
+      this.bulkTransfers.observe(event);
       this.#reader.read(event);
     }
   }
@@ -104,7 +105,9 @@ export class NetworkSource implements MessageSource {
     else if (this.#rolesWithRaftTransport.has(role)) return [];
     if (this.obstacle === undefined || (this.obstacle.remedy === undefined && payload.obstacle?.remedy))
       this.obstacle = payload.obstacle;
-    const messages = this.#exchanges.messagesIn(payload, route.channel, role);
+    const messages = this.#exchanges
+      .messagesIn(payload, route.channel, role)
+      .map((message) => withSnapshotHash(message, payload));
     return this.#originals.withShapes(messages, tapped, role).filter((each) => !('isTrivial' in each));
   }
 

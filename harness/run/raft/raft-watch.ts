@@ -144,9 +144,9 @@ export class RaftWatch {
     return this.#files?.hasMessages || this.#tap?.isImmediate ? this.recording() : undefined;
   }
 
-  /** How many bytes the node has been seen to be sent since that time of the history. */
-  bytesSentTo(node: NodeName, since: number): number {
-    return this.#network?.sentBytes.to(node, (this.#origin ?? 0) + since) ?? 0;
+  /** When the node was last sent bulk data, on the history's clock; `-Infinity` if it never was. */
+  lastBulkTransferTo(node: NodeName): number {
+    return (this.#network?.bulkTransfers.lastTimeTo(node) ?? -Infinity) - (this.#origin ?? 0);
   }
 
   /** How many events have been read. */

@@ -46,10 +46,11 @@ export interface LaggingFollower {
   readonly owed: number;
   /** For how long it did not advance. */
   readonly waitedMs: number;
-  /** The traffic in that time, if it ended the wait. Runs of earlier versions have only one of the two counts. */
-  readonly sentBytes?: number;
+  /** The repeated messages, if a loop with its leader ended the wait. */
   readonly snapshots?: number;
   readonly refusals?: number;
+  /** Only in runs of 0.9.0, whose wait also ended after this much traffic. */
+  readonly sentBytes?: number;
   /** Why it may have caught up without being seen to, as a clause. */
   readonly unseen?: string;
 }

@@ -1,14 +1,13 @@
 // n1 leads for good, and sends an empty Raft entry for each write. A follower that has restarted needs a snapshot of 5 MB.
 // With the habit `drops`, it rejects each one for its size. With `burst`, it installs them, but the leader sends twenty at once.
 // With `opaque`, the snapshot is unreadable and arrives after the last write, and the leader sends no heartbeats.
-// With `huge`, the leader first transfers a file of 60 MB, in hexadecimal, which the follower needs a while to install.
+// With `huge`, the leader first transfers 120 MB from its memory, in equal chunks.
 import { EventEmitter, once } from 'node:events';
-import { createReadStream, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const [habit, name, data, listen, ...peers] = process.argv.slice(2);
+const [habit, name, listen, ...peers] = process.argv.slice(2);
 const [host, port] = listen.split(':');
 const term = 1;
 const values = new Map();
@@ -33,11 +32,10 @@ async function sendOpaqueSnapshot(peer) {
 }
 
 async function sendFile(peer) {
-  await sleep(3000);
-  writeFileSync(`${data}/snapshot`, Buffer.alloc(60e6, 1));
-  for await (const chunk of createReadStream(`${data}/snapshot`, { highWaterMark: 2e6 }))
-    await fetch(`http://${peer}/blob`, { method: 'POST', body: chunk.toString('hex') });
-  await sleep(5000);
+  for (let chunk = 0; chunk < 120; chunk++) {
+    await fetch(`http://${peer}/blob`, { method: 'POST', body: 'x'.repeat(1e6) });
+    await sleep(100);
+  }
 }
 
 async function sendSnapshot(peer) {

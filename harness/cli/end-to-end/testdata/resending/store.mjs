@@ -10,7 +10,7 @@ export const storeThat = (habit) => ({
   name: 'resending',
   raft: true,
   clientsFollowLeader: true,
-  start: ({ name, data, listen, peers }) => [process.execPath, `${import.meta.dirname}/server.mjs`, habit, name, data, listen.client, ...peers.map(({ client }) => client)],
+  start: ({ name, listen, peers }) => [process.execPath, `${import.meta.dirname}/server.mjs`, habit, name, listen.client, ...peers.map(({ client }) => client)],
   read: (node, key, signal) => post(node, { key }, signal),
   write: (node, key, value, signal) => post(node, { key, value }, signal),
 });

@@ -1,18 +1,21 @@
-// Counts the bytes that each node is sent by the others, whether or not they can be decoded.
+// Notices when a node is sent bulk data, such as a snapshot, whether or not it can be decoded.
 
 import type { NodeName } from '../../core/environment.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
 import type { TrafficEvent } from '../../core/traffic-tap.ts';
 
-/** The bytes of up to a second. */
-interface Bucket {
+/** Far more than heartbeats and gossip take. */
+const minBytesPerSecond = 1e6;
+
+interface Second {
   readonly from: number;
   bytes: number;
 }
 
-export class SentBytes {
+export class BulkTransfers {
   readonly #receivers = new Map<number, NodeName>();
-  readonly #buckets = new Map<NodeName, Bucket[]>();
+  readonly #seconds = new Map<NodeName, Second>();
+  readonly #lastTimes = new Map<NodeName, number>();
 
   observe(event: TrafficEvent): void {
     if (event.kind === 'open') this.#receivers.set(event.stream, event.to);
@@ -21,18 +24,17 @@ export class SentBytes {
     else if (event.kind === 'send-datagram') this.#add(event.to, event.time, event.bytes);
   }
 
-  /** It may leave out the first second. */
-  to(node: NodeName, since: number): number {
-    const buckets = this.#buckets.get(node) ?? [];
-    return buckets.filter(({ from }) => from >= since).reduce((sum, { bytes }) => sum + bytes, 0);
+  /** When the node was last sent bulk data; `-Infinity` if it never was. */
+  lastTimeTo(node: NodeName): number {
+    return this.#lastTimes.get(node) ?? -Infinity;
   }
 
   #add(node: NodeName | undefined, time: number, { length }: Buffer): void {
     if (node === undefined) return;
-    const buckets = this.#buckets.get(node) ?? [];
-    const last = buckets.at(-1);
-    if (last !== undefined && time < last.from + nanosPerSecond) last.bytes += length;
-    else buckets.push({ from: time, bytes: length });
-    this.#buckets.set(node, buckets);
+    const last = this.#seconds.get(node);
+    const second = last !== undefined && time < last.from + nanosPerSecond ? last : { from: time, bytes: 0 };
+    second.bytes += length;
+    this.#seconds.set(node, second);
+    if (second.bytes >= minBytesPerSecond) this.#lastTimes.set(node, time);
   }
 }
