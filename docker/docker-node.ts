@@ -32,6 +32,7 @@ import { ImageMachine } from './machines/image-machine.ts';
 import type { LossyDisk } from './machines/lossy-disk.ts';
 import { MachineShell } from './machines/machine-shell.ts';
 import { changedFiles, nodeDisk } from './machines/node-disk.ts';
+import { nodeUserId } from './machines/project-mount.ts';
 import { type MonitorParts, ProcessMonitor } from './process-monitor.ts';
 
 interface DockerNodeParts extends MonitorParts {
@@ -165,6 +166,7 @@ export class DockerNode implements Node {
     this.#hasNewSetUp = false;
     this.argv = argv;
     this.#isUsed = true;
+    await this.#requireReadableFiles(shell, command);
     const { status } = await shell.run(machine.findScript(command));
     if (status !== 0)
       throw this.#error(
@@ -176,6 +178,16 @@ export class DockerNode implements Node {
     await this.#monitor.start(shell, machine.execScript(withClock));
     this.#isContainer = command.isContainer === true;
     this.#stopped = this.#cleanUpAfterExit(shell);
+  }
+
+  /** An interpreter would report such a file as missing. */
+  async #requireReadableFiles(shell: MachineShell, command: Command): Promise<void> {
+    const script = this.#parts.machine.unreadableScript(command);
+    const file = script === undefined ? '' : (await shell.run(script)).stdout.trim();
+    if (file !== '')
+      throw this.#error(
+        `its user (ID ${nodeUserId}) cannot read ${file}; let others read it and the directories above it, as with chmod -R go+rX in the project`,
+      );
   }
 
   async #cleanUpAfterExit(shell: MachineShell): Promise<void> {

@@ -26,6 +26,7 @@ import {
 import { ImageMachine } from './machines/image-machine.ts';
 import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
 import { Machine } from './machines/machine.ts';
+import type { ProjectMount } from './machines/project-mount.ts';
 import { ServiceNames } from './service-names.ts';
 
 export interface DockerOptions {
@@ -185,7 +186,7 @@ async function routeLocalhost(wanted: Wanted, helpers: readonly Helper[]): Promi
 interface NodeParts {
   readonly helpers: readonly Helper[];
   readonly disks: readonly LossyDisk[];
-  readonly mount: { readonly source: string; readonly target: string } | undefined;
+  readonly mount: ProjectMount | undefined;
   /** With several engines, each node names its own. */
   readonly namesHosts: boolean;
   readonly tap: CaptureTap;

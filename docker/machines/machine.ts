@@ -14,6 +14,7 @@ import { copyClockBinary } from './clock/clock-in-container.ts';
 import { defaultClockSocket } from './clock/node-clock.ts';
 import { ContainerFiles } from './container-files.ts';
 import { machineScript } from './machine-script.ts';
+import { filesIn, nodeUserId, type ProjectMount, projectAccess } from './project-mount.ts';
 
 export interface MachineParts {
   readonly engine: Engine;
@@ -23,8 +24,7 @@ export interface MachineParts {
   /** The container whose network this one shares. */
   readonly helper: string;
   readonly volume: string;
-  /** A directory of the engine's machine that is mounted read-only. */
-  readonly mount?: { readonly source: string; readonly target: string };
+  readonly mount?: ProjectMount;
   readonly labels: Readonly<Record<string, string>>;
   /** The kernel kills processes that use more memory. */
   readonly memoryBytes?: number;
@@ -89,22 +89,22 @@ export class Machine {
   }
 
   protected settings(isReadOnly: boolean): Dockerode.ContainerCreateOptions {
-    const { image, volume, mount } = this.#parts;
+    const { engine, image, volume, mount } = this.#parts;
+    const access = mount && projectAccess(mount, engine);
     return {
       Image: image,
-      User: '1000:1000',
+      User: `${nodeUserId}:${nodeUserId}`,
       Entrypoint: ['/bin/sh', '-c', machineScript],
       WorkingDir: '/',
       HostConfig: {
         CapDrop: ['ALL'],
+        GroupAdd: [...(access?.groups ?? [])],
         // With SELinux a container may not read the user's directory. Relabelling would change the user's files, so the container runs
         // without a label instead. Hosts without SELinux ignore the option.
         SecurityOpt: ['no-new-privileges', ...(mount === undefined ? [] : ['label=disable'])],
         Mounts: [
           { Type: 'volume', Source: volume, Target: dataMount, ReadOnly: isReadOnly },
-          ...(mount === undefined
-            ? []
-            : [{ Type: 'bind' as const, Source: mount.source, Target: mount.target, ReadOnly: true }]),
+          ...(access?.mounts ?? []),
         ],
       },
     };
@@ -141,6 +141,15 @@ export class Machine {
   /** A script that fails unless the command's executable exists. */
   findScript({ argv: [file = ''] }: Command): string {
     return `command -v -- ${quoted(inContainer(file))}`;
+  }
+
+  /** A script that prints the first of the command's files in the adapter's directory that the node may not read. */
+  unreadableScript({ argv }: Command): string | undefined {
+    const { mount } = this.#parts;
+    const files = mount === undefined ? [] : filesIn(mount, argv);
+    if (files.length === 0) return undefined;
+    // A binary need only be executable.
+    return `for file in ${files.map(quoted).join(' ')}; do [ -r "$file" ] || [ -x "$file" ] || { echo "$file"; break; }; done`;
   }
 
   /** A script that replaces its shell with the command. */
