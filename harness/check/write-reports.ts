@@ -4,6 +4,7 @@ import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { renderAll } from '../../reports/registry.ts';
 import { errorText } from '../core/error-text.ts';
+import { writeErrorText } from '../core/full-disk.ts';
 import { settings } from '../plan/settings/settings.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { openRunDirectory, type ReportDirectory } from '../run/run-directory/run-directory.ts';
@@ -29,7 +30,7 @@ export async function writeReports(
       await directory.write(file.path, file.content);
     } catch (error) {
       missing++;
-      warn(`${file.path} could not be written: ${error instanceof Error ? error.message : String(error)}`);
+      warn(`${file.path} could not be written to ${directory.path}: ${writeErrorText(error)}`);
     }
   }
   return missing + (await writeControlReports(directory, warn));

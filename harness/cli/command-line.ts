@@ -13,6 +13,8 @@ import { parse } from './parse.ts';
 /** For example because the disk behind the standard output is full. */
 let resultsAreLost = false;
 let hasEnded = false;
+/** Where the command writes its results. */
+let out: string | undefined;
 
 function end(code: number): void {
   if (hasEnded) return;
@@ -27,7 +29,7 @@ function end(code: number): void {
 }
 
 function fail(error: unknown): void {
-  end(unfinishedCode(reportError(error)));
+  end(unfinishedCode(reportError(error, out)));
 }
 
 guardProcess('the command');
@@ -43,7 +45,9 @@ process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
 
 async function run(): Promise<number> {
   if (process.env[firstLineVariable] !== undefined) await adoptFirstLine();
-  return parse(process.argv.slice(2));
+  return parse(process.argv.slice(2), (directory) => {
+    out = directory;
+  });
 }
 
 // Without `await`: files that this one loads later may be in the same bundle, and would wait for it.

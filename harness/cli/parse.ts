@@ -10,8 +10,8 @@ import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { commandNames, commands } from './commands.ts';
 import { commandHelp, introduction, overview } from './help/help.ts';
 
-/** Runs the command of `argv` and returns the exit code. Throws UsageError before anything has an effect. */
-export async function parse(typed: readonly string[]): Promise<number> {
+/** Runs the command of `argv` and returns the exit code. Throws UsageError before anything has an effect. `onOut` gets its `--out`. */
+export async function parse(typed: readonly string[], onOut?: (directory: string) => void): Promise<number> {
   if (typed.length === 0) {
     process.stderr.write(introduction());
     return exitCodes.usage;
@@ -35,6 +35,8 @@ export async function parse(typed: readonly string[]): Promise<number> {
     throw new UsageError(`unknown command '${name}'; ${allowedInstead(name, commandNames)}`);
   else {
     const args = parseArgs(command, rest, (note) => process.stderr.write(`${note}\n`));
+    const { out } = args as { readonly out?: unknown };
+    if ('out' in command.flags && typeof out === 'string') onOut?.(out);
     return command.run(args as never, argv);
   }
   return exitCodes.valid;

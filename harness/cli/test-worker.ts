@@ -46,7 +46,7 @@ async function exit(code: number): Promise<void> {
 process.on('uncaughtException', (error) => void exit(reportError(error)));
 process.on('unhandledRejection', (error) => void exit(reportError(error)));
 serveTasks(
-  (task: TestTask) => runTask(task).catch(reportError),
+  (task: TestTask) => runTask(task).catch((error: unknown) => reportError(error, task.directory)),
   // Modules cannot be unloaded, so user code would reach the next test.
   (exitCode) => verdictCodes.includes(exitCode) && !hasLoadedUserCode(),
 );

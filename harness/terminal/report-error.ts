@@ -2,27 +2,25 @@
 
 import { singleLine } from '../../reports/text/safe-text.ts';
 import { UsageError } from '../core/errors.ts';
+import { fullDiskText, isDiskFull } from '../core/full-disk.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runnable } from './runnable-commands.ts';
 import { errorText } from './terminal.ts';
 
-/** One line for a usage error; the stack only for a bug in Faultline. */
-export function reportError(error: unknown): number {
+/** One line for a usage error; the stack only for a bug in Faultline. `out` is where the command writes its results. */
+export function reportError(error: unknown, out?: string): number {
   if (error instanceof UsageError || isNamed(error, 'HistoryFileError')) {
     process.stderr.write(`${errorText(`faultline: ${runnable(singleLine(error.message))}`)}\n`);
     return exitCodes.usage;
   }
   if (isNamed(error, 'EnvironmentError') || isDiskFull(error)) {
-    process.stderr.write(`${errorText(`faultline: ${runnable(singleLine(error.message))}`)}\n`);
+    const message = isDiskFull(error) ? fullDiskText(error, out) : error.message;
+    process.stderr.write(`${errorText(`faultline: ${runnable(singleLine(message))}`)}\n`);
     return exitCodes.harnessFailure;
   }
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
   process.stderr.write(`faultline: this is a bug in Faultline, please report it\n${stack}\n`);
   return exitCodes.bug;
-}
-
-function isDiskFull(error: unknown): error is Error {
-  return error instanceof Error && 'code' in error && (error.code === 'ENOSPC' || error.code === 'EDQUOT');
 }
 
 /** By name, because importing the classes would make `--help` slow. */

@@ -7,6 +7,7 @@ import { setMaxListeners } from 'node:events';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Environment, Node } from '../../core/environment.ts';
+import { writeErrorText } from '../../core/full-disk.ts';
 import { type Clock, type Timer, withTimeout } from '../../core/time/clock.ts';
 import { isInferredBasis, type Leaders } from '../leaders/find-leaders.ts';
 
@@ -106,7 +107,7 @@ export function leaderLines(
       appendFileSync(join(directory, leadersFile), `${JSON.stringify(line)}\n`);
     } catch (error) {
       broken = true;
-      onError(`cannot write ${leadersFile}: ${(error as Error).message}`);
+      onError(`cannot write ${leadersFile}: ${writeErrorText(error)}`);
     }
   };
 }

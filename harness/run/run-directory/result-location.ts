@@ -9,12 +9,14 @@ export interface ResultLocation {
   readonly report: string;
 }
 
-export function locationOf(directory: string): ResultLocation {
-  return { directory: resolve(directory), report: resolve(directory, 'report.html') };
+/** Leaves out a report that is missing, as on a full disk. */
+export function locationOf(directory: string): Pick<ResultLocation, 'directory'> & Partial<ResultLocation> {
+  const report = resolve(directory, 'report.html');
+  return { directory: resolve(directory), ...(existsSync(report) && { report }) };
 }
 
 export function hasReport(directory: string): boolean {
-  return existsSync(locationOf(directory).report);
+  return locationOf(directory).report !== undefined;
 }
 
 /** What `--json` prints for a result in this directory. */

@@ -7,6 +7,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { formatOp } from '../../../checkers/history/json-lines/operation-json.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { writeErrorText } from '../../core/full-disk.ts';
 import { link, replaceJson, stampOf } from './series-directory.ts';
 
 const FLUSH_MS = 250;
@@ -72,7 +73,7 @@ export class RunDirectory implements RunKeeper {
     try {
       while (written < bytes.length) written += writeSync(this.#history, bytes, written);
     } catch (error) {
-      const reason = (error as Error).message;
+      const reason = writeErrorText(error);
       this.#onWriteError(
         new EnvironmentError(`cannot write the history to ${this.path}: ${reason}`, { cause: error }),
       );

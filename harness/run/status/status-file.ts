@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';
+import { writeErrorText } from '../../core/full-disk.ts';
 import type { NodeStatus } from '../../core/system.ts';
 import { fileInDirectory } from '../run-directory/file-in-directory.ts';
 
@@ -49,7 +50,7 @@ export function statusWriter(directory: string, onError: (error: Error) => void)
       if (!isBroken) appendFileSync(join(directory, fileName), `${JSON.stringify(line)}\n`);
     } catch (cause) {
       isBroken = true;
-      onError(new Error(`cannot write ${fileName}: ${(cause as Error).message}`, { cause }));
+      onError(new Error(`cannot write ${fileName}: ${writeErrorText(cause)}`, { cause }));
     }
   };
 }
