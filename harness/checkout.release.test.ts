@@ -68,11 +68,14 @@ it('blames the register for a crash before it has served', slow, async () => {
   expect(JSON.parse(stdout).sentence).toContain(source);
 });
 
-it('ends a simulated test whose node never yields', slow, async () => {
+it('convicts a simulated node that never yields', slow, async () => {
   await edit('RegisterMap.prototype.read = () => { for (;;) Math.random(); };');
-  const { exitCode, stderr } = await faultline('test register --env sim --seed 1');
-  expect(exitCode).toBe(3);
-  expect(stderr).toMatch(/register\.ts:\d+ \(called from .* has blocked the event loop/);
+  const { exitCode, stdout } = await faultline('test register --env sim --seed 1 --json');
+  expect(exitCode).toBe(1);
+  const { verdict, sentence, report } = JSON.parse(stdout);
+  expect(sentence).toMatch(/^INVALID: .*register\.ts:\d+ \(called from .* by an endless loop/);
+  expect([verdict, existsSync(report)]).toEqual(['violation', true]);
+  expect(stdout).toContain('"signature": "a node stopped the simulation"');
 });
 
 it('says at once that its gate needs Docker, and names a command that needs none', slow, async () => {

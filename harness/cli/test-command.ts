@@ -32,8 +32,9 @@ import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { survivingErrors, type UncaughtErrors } from '../run/failures/uncaught-errors.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
+import type { RunOptions } from '../run/run-state.ts';
 import { runTest } from '../run/run-test.ts';
-import { watchSimulatedNodes, watchUserCode } from '../run/stuck-code/watch-stuck-code.ts';
+import { watchUserCode } from '../run/stuck-code/watch-stuck-code.ts';
 import { savingActivity } from '../terminal/activity-file.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
@@ -44,6 +45,7 @@ import { printJson } from '../terminal/runnable-commands.ts';
 import { isLive } from '../terminal/terminal.ts';
 import { cleanUp } from './clean-command.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
+import { convictStuckNodes } from './convict-stuck-nodes.ts';
 
 /** The test runner chooses `assignedPlace`. It hides the output, so `relay` gets what holds up the start. */
 export async function testCommand(
@@ -89,9 +91,8 @@ export async function testCommand(
   const hasUserCode = isSystemFile(args.system);
   // The Linux simulator has its own watchdog.
   const watch = hasUserCode && inside === undefined ? watchUserCode : () => {};
-  if (plan.environment.epochMs !== undefined && inside === undefined) watchSimulatedNodes();
   const work = async (uncaught: UncaughtErrors) => {
-    const { run, directory } = await runTest(plan, {
+    const options: RunOptions = {
       observer: {
         ...display,
         stage(name) {
@@ -104,6 +105,10 @@ export async function testCommand(
       onEnvironment: (up) => {
         environment = up;
       },
+    };
+    const { run, directory } = await runTest(plan, options, (state) => {
+      if (plan.environment.epochMs !== undefined && inside === undefined)
+        convictStuckNodes(state, display, args.json);
     });
     display.end();
     // The recording is checked outside.

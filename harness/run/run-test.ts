@@ -41,8 +41,11 @@ interface FinishedRun<Keeper extends RunKeeper = RunDirectory> {
   readonly directory: Keeper;
 }
 
+/** Is called once the run has its directory. */
+type OnOpen = (state: RunState) => void;
+
 /** Throws UsageError for a plan that cannot be run, EnvironmentError when the run directory cannot be made. */
-export function runTest(plan: TestPlan, options: RunOptions = {}): Promise<FinishedRun> {
+export function runTest(plan: TestPlan, options: RunOptions = {}, onOpen?: OnOpen): Promise<FinishedRun> {
   const { directory, summary, environment } = plan;
   // Keep the name short: node data lives in this directory, and a Unix socket path is limited to 107 bytes.
   const name = environment.simulatesController === true ? 'run' : summary.name;
@@ -50,6 +53,7 @@ export function runTest(plan: TestPlan, options: RunOptions = {}): Promise<Finis
     plan,
     options,
     (startedAt, onWriteError) => new RunDirectory(makeRunDirectory(directory, name, startedAt), onWriteError),
+    onOpen,
   );
 }
 
@@ -58,9 +62,11 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   plan: TestPlan,
   options: RunOptions,
   makeKeeper: KeeperMaker<Keeper>,
+  onOpen?: OnOpen,
 ): Promise<FinishedRun<Keeper>> {
   const state = new RunState(plan, options, makeKeeper);
   await state.open();
+  onOpen?.(state);
   if (state.directory.path !== undefined) saveComposeRecord(state.directory.path, plan.system.compose);
   let measures: HarnessMeasures | undefined;
   let endedBy: unknown;

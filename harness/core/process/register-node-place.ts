@@ -5,6 +5,9 @@ import { withSourceLocations } from './source-locations.ts';
 const nodeSource = /cluster\/built-in\/(?:raft|server|state-machine|sharding)\/[\w/-]+\.ts:\d+/g;
 const maxCallers = 3;
 
+/** The signature of a node that loops for ever, or takes its process down. */
+export const stoppedSimulation = 'a node stopped the simulation';
+
 /** The innermost line of the built-in register's node in a stack, such as `cluster/built-in/raft/log.ts:12`. */
 export function registerNodePlace(stack: string): string | undefined {
   return placesIn(stack)[0];

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { workerData } from 'node:worker_threads';
 import { registerNodeCalls } from '../../core/process/register-node-place.ts';
 import { exitCodes } from '../exit-codes.ts';
-import type { SharedState } from './watch-stuck-code.ts';
+import { type SharedState, stuckNodeEvent } from './watch-stuck-code.ts';
 
 const shared = workerData as SharedState;
 const ownFiles = new URL('../../../', import.meta.url).href;
@@ -38,18 +38,22 @@ function stopProcess(): void {
     );
     const where = onlyNodes ? nodePlaceIn(places) : userPlaceIn(places);
     if (where === undefined) return void setImmediate(() => session.disconnect());
-    killSoon();
-    writeSync(
-      2,
-      `faultline: ${where} has blocked the event loop for ${stuckSeconds} s, so the run was aborted; ${advice}\n`,
-    );
-    // Keep Node.js from printing a message about the debugger.
-    closeSync(2);
-    const expression = `process.exit(${exitCodes.harnessFailure})`;
-    session.post('Debugger.evaluateOnCallFrame', {
-      callFrameId: callFrames.at(-1)?.callFrameId ?? '',
-      expression,
-    });
+    const callFrameId = callFrames.at(-1)?.callFrameId ?? '';
+    const evaluate = (expression: string, then?: () => void): void =>
+      session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression }, then);
+    const abort = (): void => {
+      killSoon();
+      writeSync(
+        2,
+        `faultline: ${where} has blocked the event loop for ${stuckSeconds} s, so the run was aborted; ${advice}\n`,
+      );
+      // Keep Node.js from printing a message about the debugger.
+      closeSync(2);
+      evaluate(`process.exit(${exitCodes.harnessFailure})`);
+    };
+    // The listener exits if it has a verdict.
+    if (onlyNodes) evaluate(`process.emit('${stuckNodeEvent}', ${JSON.stringify(where)})`, abort);
+    else abort();
   });
   session.post('Debugger.enable');
   session.post('Debugger.pause');

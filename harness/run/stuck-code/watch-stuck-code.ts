@@ -1,8 +1,11 @@
 // Code that never yields, such as an infinite loop, also blocks Ctrl-C and every timeout. A watchdog thread exits the process in
 // that case.
 
+import type { EventEmitter } from 'node:events';
+import { closeSync } from 'node:fs';
 import { url } from 'node:inspector';
 import { Worker } from 'node:worker_threads';
+import { exitWith } from '../../core/process/exit-guard.ts';
 
 /** The watchdog's settings and its view of the main thread. Each has one element. */
 export type SharedState = Readonly<Record<'turns' | 'limitSeconds' | 'onlyNodes', Int32Array>>;
@@ -11,6 +14,9 @@ export type SharedState = Readonly<Record<'turns' | 'limitSeconds' | 'onlyNodes'
 const limits: Readonly<Record<string, number>> = { 'system up': 60, 'clients up': 60, operations: 20 };
 const nodeLimitSeconds = 20;
 
+/** The watchdog emits it on the main thread's `process`. */
+export const stuckNodeEvent = 'faultline:stuck-node';
+
 let shared: SharedState | undefined;
 
 /** Call it with the name of each stage as it begins. */
@@ -18,8 +24,19 @@ export function watchUserCode(stage: string): void {
   watch(limits[stage] ?? 0, false);
 }
 
-/** The built-in register's simulated nodes run in this thread. The harness's own work, such as a long check, is left alone. */
-export function watchSimulatedNodes(): void {
+/**
+ * The built-in register's simulated nodes run in this thread. The harness's own work, such as a long check, is left alone.
+ * `report` is called while the node is paused, so it must be synchronous. It returns the exit code. Without it, the process fails.
+ */
+export function watchSimulatedNodes(report?: (place: string) => number): void {
+  const events: EventEmitter = process;
+  events.removeAllListeners(stuckNodeEvent).on(stuckNodeEvent, (place: string) => {
+    const code = report?.(place);
+    if (code === undefined) return;
+    // Keep Node.js from printing a message about the debugger.
+    closeSync(2);
+    exitWith(code);
+  });
   watch(nodeLimitSeconds, true);
 }
 

@@ -3,7 +3,7 @@
 
 import type { Extent } from '../../../../../checkers/coverage/extent.ts';
 import { liveness } from '../../../../../checkers/faults/liveness.ts';
-import { registerNodeCalls } from '../../../../core/process/register-node-place.ts';
+import { registerNodeCalls, stoppedSimulation } from '../../../../core/process/register-node-place.ts';
 import { scriptPath } from '../../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../../core/workers/worker-pool.ts';
 import type { RunOutcome } from '../../../runner/attempt.ts';
@@ -38,8 +38,8 @@ export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs'
 const withoutRun = { digest: '', simulatedMs: 0, events: 0 } as const;
 
 function stoppedByNode(place: string): TrialSummary {
-  const sentence = `a node stopped the simulation at ${place}, by an endless loop or an uncaught error`;
-  const violations = [{ shape: liveness, signature: 'a node stopped the simulation', sentence }];
+  const sentence = `${stoppedSimulation} at ${place}, by an endless loop or an uncaught error`;
+  const violations = [{ shape: liveness, signature: stoppedSimulation, sentence }];
   return {
     ...withoutRun,
     findings: [{ kind: 'liveness', summary: sentence }],
