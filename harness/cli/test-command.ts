@@ -45,7 +45,7 @@ import { printJson } from '../terminal/runnable-commands.ts';
 import { isLive } from '../terminal/terminal.ts';
 import { cleanUp } from './clean-command.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
-import { convictStuckNodes } from './convict-stuck-nodes.ts';
+import { convictStuckNodes } from './simulation/convict-stuck-nodes.ts';
 
 /** The test runner chooses `assignedPlace`. It hides the output, so `relay` gets what holds up the start. */
 export async function testCommand(

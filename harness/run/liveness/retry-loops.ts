@@ -1,5 +1,5 @@
 // Recognizes a leader that sends its follower the same message over and over. Such a loop waits for no timer, and simulating the
-// full wait for it takes many CPU minutes. Pure.
+// full wait for it takes many CPU minutes.
 
 import type { RaftEvent, RaftRecording, Transfer } from '../../../checkers/raft/events.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';

@@ -1,13 +1,13 @@
 // Gives a verdict to a test in which a simulated node of the built-in register loops for ever.
 
 import { spawnSync } from 'node:child_process';
-import { liveness } from '../../checkers/faults/liveness.ts';
-import { stoppedSimulation } from '../core/process/register-node-place.ts';
-import { scriptPath } from '../core/process/script-path.ts';
-import { exitCodes } from '../run/exit-codes.ts';
-import type { RunState } from '../run/run-state.ts';
-import { watchSimulatedNodes } from '../run/stuck-code/watch-stuck-code.ts';
-import type { Progress } from '../terminal/progress.ts';
+import { liveness } from '../../../checkers/faults/liveness.ts';
+import { stoppedSimulation } from '../../core/process/register-node-place.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import type { RunState } from '../../run/run-state.ts';
+import { watchSimulatedNodes } from '../../run/stuck-code/watch-stuck-code.ts';
+import type { Progress } from '../../terminal/progress.ts';
 
 export function convictStuckNodes(state: RunState, display: Progress, isJson: boolean): void {
   watchSimulatedNodes((place) => {
