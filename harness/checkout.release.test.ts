@@ -75,7 +75,7 @@ it('convicts a simulated node that never yields', slow, async () => {
   const { verdict, sentence, report } = JSON.parse(stdout);
   expect(sentence).toMatch(/^INVALID: .*register\.ts:\d+ \(called from .* by an endless loop/);
   expect([verdict, existsSync(report)]).toEqual(['violation', true]);
-  expect(stdout).toContain('"signature": "a node stopped the simulation"');
+  expect(stdout).toContain('"name": "a node stopped the simulation"');
 });
 
 it('says at once that its gate needs Docker, and names a command that needs none', slow, async () => {
