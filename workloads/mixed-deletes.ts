@@ -8,6 +8,9 @@ import { marked } from '../harness/run/generator/marks.ts';
 /** Rare enough that most calls find a value, and frequent enough that two deletes meet. */
 const deleteShare = 1 / 8;
 
+/** Deletes make more compare-and-sets fail, so that a short warm-up or recovery could have no successful one. It waits this long for one. */
+export const casSuccessTimeoutMs = 10_000;
+
 /** Turns some changes of one key into deletes. The writers still expect its last value, so their next `cas` meets an absent key. */
 export function withMixedDeletes(stream: Stream): Wrapper {
   return wrapper<number>(0, {

@@ -15,7 +15,7 @@ import { reserve } from '../harness/run/generator/threads.ts';
 import { withDeletedKeys } from './deleted-keys.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { readsOnEachNode } from './final-reads.ts';
-import { withMixedDeletes } from './mixed-deletes.ts';
+import { casSuccessTimeoutMs, withMixedDeletes } from './mixed-deletes.ts';
 import { readingDeletedKeys } from './read-deleted-keys.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
@@ -125,5 +125,6 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],
     progressCalls: ['write', 'cas'],
+    ...(rotating.hasMixedDeletes === true && { firstSuccessTimeoutMs: casSuccessTimeoutMs }),
   };
 }

@@ -209,7 +209,12 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
 function workloadOf(trial: Trial): TestConfig['workload'] {
   if (trial.workload === 'list') return listWorkload(trial);
   if (trial.hasDeletes !== true) return 'register';
-  return (size) => ({ name: 'register', ...registerWorkload({ ...size, hasMixedDeletes: true }) });
+  // A trial's faults are timed from its start, so its warm-up must not wait for a `cas`.
+  return (size) => ({
+    name: 'register',
+    ...registerWorkload({ ...size, hasMixedDeletes: true }),
+    firstSuccessTimeoutMs: 0,
+  });
 }
 
 /** Limits the nemesis to the faults in the scenario. */
