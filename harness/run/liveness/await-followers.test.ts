@@ -250,34 +250,37 @@ const rounds = (everyMs: number, eventsOf: (round: number) => RaftEvent[], lengt
   Array.from({ length }, (_, round) =>
     eventsOf(round).map((event) => ({ ...event, time: round * everyMs * 1e6 })),
   ).flat();
-const snapshotWith = (more: { hash?: string; id?: string }) =>
-  exchange({ type: 'snapshot', term: 1, last: { index: 20, term: 1 }, ...more }, true);
-const [resent, refusal] = [snapshotWith({ hash: 'a' }), append(30, false)];
+const refusal = append(30, false);
+const finalTimeoutMs = 30_000;
+const snapshotWith = (hash: string, { bytes = 5e6, ...more }: { bytes?: number; id?: string } = {}) =>
+  exchange(
+    { type: 'snapshot', term: 1, last: { index: 20, term: 1 }, content: { hash, bytes }, ...more },
+    true,
+  );
+const [resent, small] = [snapshotWith('a'), snapshotWith('a', { bytes: 1_000 })];
 
 it.each([
-  ['a snapshot', rounds(500, () => resent), { snapshots: 120 }],
-  [
-    'each chunk of a snapshot',
-    rounds(500, (i) => snapshotWith({ hash: `${i % 2}` }), 200),
-    { snapshots: 100 },
-  ],
-  ['a refused append', rounds(1, () => refusal), { refusals: 120 }],
+  ['a large snapshot', rounds(500, () => resent), { snapshots: 120 }],
+  ['a snapshot after each refusal', rounds(500, () => [...small, ...refusal]), { snapshots: 120 }],
+  ['each chunk of a snapshot', rounds(500, (i) => snapshotWith(`${i % 2}`), 200), { snapshots: 100 }],
+  ['a refused append', rounds(1, () => refusal, 10_000), { refusals: 10_000 }],
 ])('finds a loop that repeats %s', (_, events, loop) => {
-  expect(findRetryLoop(events, 'n2', 0)).toEqual(loop);
-  expect(findRetryLoop(events, 'n1', 0)).toBeUndefined();
-  expect(findRetryLoop(events, 'n2', 60e9)).toBeUndefined();
+  expect(findRetryLoop(events, 'n2', 0, finalTimeoutMs)).toEqual(loop);
+  expect(findRetryLoop(events, 'n1', 0, finalTimeoutMs)).toBeUndefined();
+  expect(findRetryLoop(events, 'n2', 60e9, finalTimeoutMs)).toBeUndefined();
 });
 
 it.each([
   ['a few attempts', rounds(500, () => resent, 99)],
-  ['chunks between refused heartbeats', rounds(50, (i) => [...snapshotWith({ hash: `${i}` }), ...refusal])],
-  ['chunks that cannot be told apart', rounds(50, () => snapshot)],
-  ['equal chunks of one streaming call', rounds(50, () => snapshotWith({ hash: 'a', id: '4.0' }))],
+  ['small copies for a node that refuses nothing', rounds(50, () => [...small, ...heartbeat], 1_000)],
+  ['chunks between refused heartbeats', rounds(50, (i) => [...snapshotWith(`${i}`), ...refusal])],
+  ['chunks that cannot be told apart', rounds(50, () => [...snapshot, ...refusal])],
+  ['equal chunks of one streaming call', rounds(50, () => snapshotWith('a', { id: '4.0' }))],
   ['copies for a node that is too busy to answer', rounds(50, () => resent.slice(0, 2))],
-  ['a search through a long log', rounds(1, (i) => append(200 - i, false))],
-  ['a loop that has ended', rounds(1, (i) => (i < 110 ? refusal : heartbeat))],
+  ['a search through a long log', rounds(1, (i) => append(20_000 - i, false), 10_000)],
+  ['a loop that has ended', rounds(1, (i) => (i < 10_000 ? refusal : heartbeat), 10_010)],
 ])('finds no loop in %s', (_, events) => {
-  expect(findRetryLoop(events, 'n2', 0)).toBeUndefined();
+  expect(findRetryLoop(events, 'n2', 0, finalTimeoutMs)).toBeUndefined();
 });
 
 it.each<[string, string, (round: number) => number, boolean]>([

@@ -57,17 +57,18 @@ export async function recordFollowers(
   };
   const isBack = (node: string): boolean =>
     nodeReturns.some((seen) => seen.node === node && seen.state === 'back');
+  const finalTimeoutMs = plan.finalMs + extraMs();
   state.observer.onWaitFor?.('followers to catch up');
   const { lagging, unchecked } = await awaitFollowers(
     {
       timeline,
       clock,
       timer: time,
-      finalTimeoutMs: plan.finalMs + extraMs(),
+      finalTimeoutMs,
       hasVirtualTime,
       systemCalls: plan.environment.systemCalls,
       positions,
-      retryLoopOf: (node, since) => findRetryLoop(recording()?.events ?? [], node, since),
+      retryLoopOf: (node, since) => findRetryLoop(recording()?.events ?? [], node, since, finalTimeoutMs),
       lastSignOf: (lag) =>
         Math.max(
           lastSignOfLag(recording()?.events ?? [], lag),

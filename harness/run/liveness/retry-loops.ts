@@ -9,7 +9,10 @@ import { maxRecordedItems } from '../raft/message-source.ts';
 /** How often the follower was sent the same snapshot, or has refused the same append. */
 export type RetryLoop = { readonly snapshots: number } | { readonly refusals: number };
 
-const minRepeats = 100;
+const minSnapshots = 100;
+const minRefusals = 10_000;
+/** A follower that refuses nothing may be installing the first copy. It gets the full wait, unless the copies cost this much. */
+const minBytesPerMs = 16e3;
 /** No leader sends heartbeats faster than this. */
 const minPauseMs = 8;
 const maxResentEntries = maxRecordedItems / 4;
@@ -18,11 +21,12 @@ export function findRetryLoop(
   events: Iterable<RaftEvent>,
   node: string,
   since: number,
+  finalTimeoutMs: number,
 ): RetryLoop | undefined {
-  const snapshots = repeatedSnapshots(transfersOf(events, node, since));
-  if (snapshots >= minRepeats) return { snapshots };
+  const snapshots = repeatedSnapshots(transfersOf(events, node, since), finalTimeoutMs * minBytesPerMs);
+  if (snapshots >= minSnapshots) return { snapshots };
   const refusals = repeatedRefusals(transfersOf(events, node, since));
-  return refusals >= minRepeats ? { refusals } : undefined;
+  return refusals >= minRefusals ? { refusals } : undefined;
 }
 
 function* transfersOf(events: Iterable<RaftEvent>, node: string, since: number): Iterable<Transfer> {
@@ -31,19 +35,26 @@ function* transfersOf(events: Iterable<RaftEvent>, node: string, since: number):
 }
 
 /** Copies do not count while the follower is silent, since it may be busy with the first one. Nor do those within one streaming call. */
-function repeatedSnapshots(transfers: Iterable<Transfer>): number {
+function repeatedSnapshots(transfers: Iterable<Transfer>, minBytes: number): number {
   const copies = new Map<string, number>();
+  let [bytes, refusals] = [0, 0];
   let hasAnswered = true;
   let lastCall: string | undefined;
   for (const { kind, message, channel } of transfers) {
     if (kind === 'send') hasAnswered = true;
-    if (kind === 'send' || message.type !== 'snapshot' || message.hash === undefined) continue;
+    if (isRefusal({ kind, message })) refusals++;
+    if (kind === 'send' || message.type !== 'snapshot' || message.content === undefined) continue;
+    bytes += message.content.bytes;
     const call = message.id === undefined ? undefined : `${channel} ${message.id}`;
-    if (hasAnswered && (call === undefined || call !== lastCall)) increment(copies, message.hash);
+    if (hasAnswered && (call === undefined || call !== lastCall)) increment(copies, message.content.hash);
     hasAnswered = false;
     lastCall = call;
   }
-  return maxCount(copies);
+  return refusals >= minSnapshots || bytes >= minBytes ? maxCount(copies) : 0;
+}
+
+function isRefusal({ kind, message }: Pick<Transfer, 'kind' | 'message'>): boolean {
+  return kind === 'send' && message.type === 'append-reply' && message.success === false;
 }
 
 /** Only those since the last pause count, because a follower also refuses each heartbeat while it waits for a snapshot. */
@@ -54,7 +65,7 @@ function repeatedRefusals(transfers: Iterable<Transfer>): number {
   for (const { kind, message, time } of transfers) {
     if (time - refusedAt >= minPauseMs * nanosPerMs) byIndex.clear();
     if (kind === 'receive' && message.type === 'append') offeredIndex = message.prev?.index ?? 0;
-    if (kind !== 'send' || message.type !== 'append-reply' || message.success !== false) continue;
+    if (!isRefusal({ kind, message })) continue;
     increment(byIndex, offeredIndex);
     refusedAt = time;
   }

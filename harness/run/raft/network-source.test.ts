@@ -143,7 +143,7 @@ test('a snapshot has the same hash only if it is sent again', () => {
       data: 'x',
       ...more,
     }).sent;
-    return sent?.type === 'snapshot' ? sent.hash : 'no snapshot';
+    return sent?.type === 'snapshot' ? sent.content?.hash : 'no snapshot';
   };
   expect(hashOf({ offset: 0 })).toBe(hashOf({ offset: 0 }));
   expect(hashOf({ offset: 0 })).not.toBe(hashOf({ offset: 1 }));

@@ -11,5 +11,6 @@ export function withSnapshotHash(message: RaftMessage, { json, label, framing }:
   if (message.type !== 'snapshot') return message;
   const content = JSON.stringify([label, framing, json]);
   if (unfinished.test(content)) return message;
-  return { ...message, hash: createHash('sha256').update(content).digest('hex').slice(0, 16) };
+  const hash = createHash('sha256').update(content).digest('hex').slice(0, 16);
+  return { ...message, content: { hash, bytes: content.length } };
 }
