@@ -6,14 +6,14 @@ import { bare } from './json-errors.ts';
 import { plural } from './plural.ts';
 
 export interface Ignored {
-  /** `field`: of an operation, or a table's column. `member`: of an argument or a result. */
-  readonly kind: 'record' | 'field' | 'member' | 'error';
+  /** `field`: of an operation, or a table's column. `member`: of an argument or a result. `result`: of the named function. */
+  readonly kind: 'record' | 'field' | 'member' | 'result' | 'error';
   readonly name: string;
   /** How often it occurs. */
   readonly count: number;
 }
 
-const kinds: readonly Ignored['kind'][] = ['record', 'field', 'member', 'error'];
+const kinds: readonly Ignored['kind'][] = ['record', 'field', 'member', 'result', 'error'];
 /** Leaves room for the rest of a verdict line. */
 const maxTextLength = 110;
 
@@ -42,7 +42,7 @@ export class IgnoredCounts {
 
 /** `field zone (2 times)`. */
 export function ignoredLine({ kind, name, count }: Ignored): string {
-  return `${kind} ${name} (${plural(count, 'time')})`;
+  return `${kind === 'result' ? 'result of' : kind} ${name} (${plural(count, 'time')})`;
 }
 
 /** `field zone (2 times), error SlowDown (1 time) and 3 more`. */

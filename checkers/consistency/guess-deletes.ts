@@ -1,19 +1,30 @@
-// Guesses which reads of an absent register saw a delete, and which saw the time before its first write. The weaker guarantees need to
-// know the write behind each read. One that holds under the guess holds, but one that is broken may hold under another.
+// Guesses which delete a read of an absent register saw, or whether it saw the time before the first write. The weaker guarantees need
+// to know the write behind each read. One that holds under the guess holds, but one that is broken may hold under another.
 
+import { firstIndex } from '../first-index.ts';
 import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
+import { invocationsWhere } from '../history/operation-kinds.ts';
+import { pushTo } from '../push-to.ts';
+
+export function hasDeletingCas(history: History): boolean {
+  const { columns, dictionary } = history.raw;
+  return invocationsWhere(history, ({ f, argument }) => f === 'cas' && argument === 'array').some(
+    (id) => dictionary.member(columns.value[id]!, 1) === ABSENT,
+  );
+}
 
 /**
- * Turns each delete into the write of a unique value. A read has seen the last delete of its key if its node or its client had already
- * shown the key's first write, or any write that began after that one.
+ * Turns each delete into the write of a unique value. A read has seen the earliest delete that fits the newest write which its node or
+ * its client had shown. A cas has seen the latest delete.
  */
 export function withTombstones(history: History): History {
   const { columns, dictionary } = history.raw;
   const { key, node, process, value } = columns;
   const changed = { f: columns.f.slice(), value: value.slice() };
-  const firstWrites = new Map<number, number>();
-  const lastDeletes = new Map<number, number>();
+  /** By key, the invocations so far. */
+  const writes = new Map<number, number[]>();
+  const deletes = new Map<number, number[]>();
   /** By key and value. */
   const writers = new Map<string, number>();
   const newestOfNode = new Map<number, number>();
@@ -27,32 +38,53 @@ export function withTombstones(history: History): History {
     if (type === 'invoke' && f !== 'read') noteWrite(index, f);
     if (f === 'delete') {
       changed.f[index] = dictionary.intern('write');
-      changed.value[index] =
-        type === 'invoke' ? dictionary.intern({ 'faultline/deleted-by': index }) : changed.value[invocation]!;
+      changed.value[index] = tombstoneOf(invocation);
     }
+    if (f === 'cas' && type !== 'fail') changed.value[invocation] = casWithTombstones(invocation);
     if (type !== 'ok') continue;
     const shown = f === 'read' ? sourceOf(index) : invocation;
     if (shown === undefined) continue;
-    raise(newestOfNode, node[index]!, shown);
+    if (node[index] !== ABSENT) raise(newestOfNode, node[index]!, shown);
     raise(newestOfProcess, process[index]!, shown);
-    if (history.f(shown) === 'delete') changed.value[index] = changed.value[shown]!;
+    if (f === 'read' && value[index] === ABSENT) changed.value[index] = tombstoneOf(shown);
   }
   return history.withColumns(changed);
+
+  function tombstoneOf(invocation: number): number {
+    return dictionary.intern({ 'faultline/deleted-by': invocation });
+  }
 
   function noteWrite(invocation: number, f: string): void {
     const end = history.partner(invocation);
     if (end !== -1 && history.type(end) === 'fail') return;
-    if (!firstWrites.has(key[invocation]!)) firstWrites.set(key[invocation]!, invocation);
     const written = f === 'cas' ? dictionary.member(value[invocation]!, 1) : value[invocation]!;
-    if (f === 'delete') lastDeletes.set(key[invocation]!, invocation);
-    else writers.set(`${key[invocation]} ${written}`, invocation);
+    pushTo(written === ABSENT ? deletes : writes, key[invocation]!, invocation);
+    writers.set(`${key[invocation]} ${written}`, invocation);
+  }
+
+  function casWithTombstones(cas: number): number {
+    const [from, to] = [dictionary.member(value[cas]!, 0), dictionary.member(value[cas]!, 1)];
+    if (from !== ABSENT && to !== ABSENT) return value[cas]!;
+    const source = deletes.get(key[cas]!)?.findLast((each) => each !== cas);
+    return dictionary.internPair(
+      from === ABSENT && source !== undefined ? tombstoneOf(source) : from,
+      to === ABSENT ? tombstoneOf(cas) : to,
+    );
   }
 
   function sourceOf(read: number): number | undefined {
     if (value[read] !== ABSENT) return writers.get(`${key[read]} ${value[read]}`);
     const newest = Math.max(newestOfNode.get(node[read]!) ?? -1, newestOfProcess.get(process[read]!) ?? -1);
-    return newest >= (firstWrites.get(key[read]!) ?? Infinity) ? lastDeletes.get(key[read]!) : undefined;
+    const [written = [], deleted = []] = [writes.get(key[read]!), deletes.get(key[read]!)];
+    const lastWrite = written[countUpTo(written, newest) - 1] ?? -1;
+    const lastDelete = deleted[countUpTo(deleted, newest) - 1] ?? -1;
+    if (lastDelete > lastWrite) return lastDelete;
+    return lastWrite === -1 ? undefined : (deleted[countUpTo(deleted, lastWrite)] ?? deleted.at(-1));
   }
+}
+
+function countUpTo(sorted: readonly number[], max: number): number {
+  return firstIndex(sorted.length, (at) => sorted[at]! > max);
 }
 
 function raise(newest: Map<number, number>, viewer: number, shown: number): void {

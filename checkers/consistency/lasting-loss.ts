@@ -8,6 +8,7 @@ import type { Operation } from '../history/operation.ts';
 import { isRead } from '../history/reads.ts';
 import { sameValue } from '../json.ts';
 import { isLoss, losesAcknowledgedWrite } from '../known-violations.ts';
+import { casStates } from '../objects/register/cas-pair.ts';
 
 /** Data that had only been read counts only if no acknowledged data is missing. */
 export function hasLastingLoss(history: History, violations: readonly Counterexample[]): boolean {
@@ -67,5 +68,6 @@ function repeatsMiss(later: Operation, miss: Operation, { shape }: Counterexampl
   if (shape !== 'lost-write')
     return isRead(call) || (call.f === miss.call.f && sameValue(call.value, miss.call.value));
   if (!isWrite(later)) return result?.untold !== true && sameValue(result?.value, miss.result?.value);
-  return call.f === 'cas' && Array.isArray(call.value) && sameValue(call.value[0], miss.result?.value);
+  const states = casStates(call);
+  return states !== undefined && sameValue(states[0], miss.result?.value);
 }

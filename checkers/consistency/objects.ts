@@ -10,7 +10,7 @@ import type { TransactionTable } from '../transactions/transaction-table.ts';
 import { withoutKeys } from '../transactions/without-repeated-writes.ts';
 import { Writers } from '../transactions/writers.ts';
 import { type ElementTable, elementTable } from './element-table.ts';
-import { withTombstones } from './guess-deletes.ts';
+import { hasDeletingCas, withTombstones } from './guess-deletes.ts';
 import { findUnsupportedCall, type ObjectKind } from './object-kind.ts';
 import { registerTable } from './register-table.ts';
 import { findInitialValues } from './unknown-start.ts';
@@ -57,14 +57,15 @@ export function objectsOf(
   const start = typeof initial === 'object' ? initial.value : undefined;
   const whole =
     kind === 'register'
-      ? { table: registerTable(history, start), inOrder: [], shownBy: [] }
+      ? { table: registerTable(history, initial), inOrder: [], shownBy: [] }
       : elementTable(history, kind, (start ?? []) as readonly Json[]);
   if (whole === undefined) return 'there are too many elements';
   const { repeated, ...known } = withoutRepeatedWrites(whole, kind);
   const { table } = known;
   // Without known clients there are no sessions, so each call gets its own process.
   if (areClientsUnknown) for (let t = 0; t < table.size; t++) table.process[t] = t;
-  const hasDeletes = repeated !== undefined && hasOperation(history, ({ f }) => f === 'delete');
+  const hasDeletes =
+    repeated !== undefined && (hasOperation(history, ({ f }) => f === 'delete') || hasDeletingCas(history));
   const withDeletes = () => objectsOf(withTombstones(history), kind, { initial, areClientsUnknown });
   const caveat =
     (hasDeletes ? 'a read of an absent key may or may not have seen its delete' : repeated) ??

@@ -5,18 +5,19 @@ import type { History } from '../history/history.ts';
 import { hasOperation } from '../history/operation-kinds.ts';
 import type { Json } from '../json.ts';
 import { NIL, TransactionTable } from '../transactions/transaction-table.ts';
+import type { RecordingSettings } from './objects.ts';
 import { endRow, visitOperations } from './operation-rows.ts';
 
-/** The code of an absent value in registers that started with a value. No operation writes it. */
-export const REMOVED = -3;
+/** The code of an absent value in registers that may have started with a value. */
+const REMOVED = -3;
 
-/** `initial`: the value of every register before the history; absent if it had none. */
-export function registerTable(history: History, initial?: Json): TransactionTable {
+export function registerTable(history: History, initial?: RecordingSettings['initial']): TransactionTable {
   const table = new TransactionTable('registers');
   table.events = history.length;
-  if (initial !== undefined) table.initial = table.codes.of(initial);
+  if (typeof initial === 'object') table.initial = table.codes.of(initial.value);
   const absent = initial === undefined ? NIL : REMOVED;
   const codeOf = (value: Json | undefined): number => (value === undefined ? absent : table.codes.of(value));
+  const { columns, dictionary } = history.raw;
   const keyRowAt = keyRows(history, table);
   const observed = observedCas(history, table, keyRowAt);
   visitOperations(history, (invocation, completion) => {
@@ -30,12 +31,10 @@ export function registerTable(history: History, initial?: Json): TransactionTabl
     if (found !== undefined) table.addOp(0, key, codeOf(found.value));
     else if (f === 'read') table.addOp(0, key, codeOf(history.value(completion)));
     else if (f === 'write') table.addOp(1, key, codeOf(history.value(invocation)));
-    // A read of an absent key does not identify its delete, just as with a write of the initial value.
-    else if (f === 'delete') table.addOp(1, key, table.initial);
+    else if (f === 'delete') table.addOp(1, key, absent);
     else {
-      const pair = history.value(invocation) as readonly [Json, Json];
-      const from = codeOf(pair[0]);
-      const to = codeOf(pair[1]);
+      const from = codeOf(dictionary.get(dictionary.member(columns.value[invocation]!, 0)));
+      const to = codeOf(dictionary.get(dictionary.member(columns.value[invocation]!, 1)));
       if (isCertain) table.addOp(0, key, from);
       if (from !== to) table.addOp(1, key, to);
     }

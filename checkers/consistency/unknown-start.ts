@@ -6,7 +6,6 @@ import { NEVER, NIL, type TransactionTable } from '../transactions/transaction-t
 import { Writers } from '../transactions/writers.ts';
 import type { Violation } from './find-violation.ts';
 import type { Objects } from './objects.ts';
-import { REMOVED } from './register-table.ts';
 
 /**
  * A value that was read but never written must be the initial value. Marks reads of it accordingly, and
@@ -23,8 +22,6 @@ export function findInitialValues(table: TransactionTable): Set<number> {
       if (isWrite[op] === 1 || writers.find(key, value) >= 0) continue;
       if (!initial.has(key)) initial.set(key, value);
       if (initial.get(key) === value) opValue[op] = NIL;
-      // The register held another value at first, so it was never absent.
-      else if (value === NIL) opValue[op] = REMOVED;
       // A call without a completion may not have taken effect. These rows come last.
       if (completed[t] !== NEVER) open.delete(key);
     }

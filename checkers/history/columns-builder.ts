@@ -38,6 +38,14 @@ export interface RareFields {
 /** Stands for an absent `found`. ABSENT as a value of `found` means that the call saw an absent key. */
 export const UNSEEN = 0x7fffffff;
 
+/** A history without any invocation probably has whole operations, whose times were not recognized. */
+export function missingInvocationAdvice(hasInvocations: boolean): string {
+  const rule = 'every completion needs an invocation before it';
+  return hasInvocations
+    ? rule
+    : `${rule}; if a record is a whole operation, name its time fields start and end`;
+}
+
 /** In ops. */
 const INITIAL_CAPACITY = 1024;
 
@@ -167,7 +175,7 @@ export class ColumnsBuilder {
       case 'retired':
         return `process ${process} is reused after an info; use a new process ID`;
       case 'without invocation':
-        return `process ${process} completes ${f} without invoking it; every completion needs an invocation before it`;
+        return `process ${process} completes ${f} without invoking it; ${missingInvocationAdvice(this.#pairing.highest >= 0)}`;
       case 'other call': {
         const [openF, openKey] = [this.#columns.f[open], this.#columns.key[open]].map((number) =>
           this.dictionary.get(number ?? ABSENT),

@@ -25,8 +25,10 @@ export interface LoadedHistory {
   readonly areClientsUnknown?: boolean;
   /** The line on which an event begins, by its index. */
   readonly lineOf?: (event: number) => number;
-  /** The value of every key before the first op, if the calls show that it is not the default. */
+  /** @deprecated Never set. */
   readonly initial?: { readonly value: Json };
+  /** @internal The calls show that null stands for an absent key. */
+  readonly isNullAbsent?: true;
   /** Why this history cannot be checked. It can still be converted. */
   readonly ambiguity?: HistoryFileError;
 }

@@ -7,6 +7,7 @@ import { ABSENT, type Columns, FAIL, INVOKE, NEMESIS, types } from './columns.ts
 import { ColumnsBuilder, type NewOp, type RareFields } from './columns-builder.ts';
 import { httpStatusField } from './http-status.ts';
 import type { Call, Op, OpError, Operation, OpType, Process, Result } from './operation.ts';
+import { ProcessRenumbering } from './process-lives.ts';
 import type { Dictionary } from './value-dictionary.ts';
 
 export { HistoryError, type NewOp } from './columns-builder.ts';
@@ -161,9 +162,14 @@ export class History implements Iterable<Op> {
 
   /** A copy in which each client op is replaced by the result of `change`. */
   changed(change: (op: Op) => Op): History {
-    const builder = new HistoryBuilder();
-    for (const op of this) builder.append(op.process === 'nemesis' ? op : change(op));
-    return builder.build();
+    // After `withOutcomes`, a process may continue after an unknown outcome. It is renumbered only to pair its ops.
+    const builder = new HistoryBuilder(new ProcessRenumbering());
+    const process = new Int32Array(this.length);
+    for (const op of this) {
+      const changed = op.process === 'nemesis' ? op : change(op);
+      process[builder.append(changed)] = changed.process === 'nemesis' ? NEMESIS : changed.process;
+    }
+    return builder.build().withColumns({ process });
   }
 
   type(index: number): OpType {
@@ -294,6 +300,9 @@ export class History implements Iterable<Op> {
     const value = this.value(index);
     if (key !== undefined) call.key = key;
     if (value !== undefined) call.value = value;
+    const id = this.#columns.value[index] ?? ABSENT;
+    if (this.#dictionary.member(id, 0) === ABSENT || this.#dictionary.member(id, 1) === ABSENT)
+      call.isNullAbsent = true;
     return call;
   }
 

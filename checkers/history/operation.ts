@@ -17,6 +17,8 @@ export interface Call {
   readonly key?: string;
   /** Absent and `null` are different. `write`: the value; `cas`: `[from, to]`; `read`: absent. */
   readonly value?: Json;
+  /** @internal The null in the pair of this `cas` stands for an absent key. */
+  readonly isNullAbsent?: true;
 }
 
 export interface OpError {

@@ -54,7 +54,7 @@ export class Dictionary {
     return this.#composites.get(text) ?? this.#add(this.#composites, text, JSON.parse(text) as Json);
   }
 
-  /** The number of a plain pair by the numbers of its members; see {@link pairDepth}. */
+  /** The number of a plain pair by the numbers of its members; see {@link pairDepth}. As JSON, an ABSENT member is null. */
   internPair(first: number, second: number): number {
     const mask = this.#pairSlots.length - 1;
     let slot = hashOf(first, second) & mask;
@@ -122,7 +122,7 @@ export class Dictionary {
     if (id < 0) return id === ABSENT ? undefined : -2 - id;
     const value = this.#values[id];
     if (value !== undefined || id >= this.#values.length) return value;
-    const pair = [this.get(this.#members[2 * id] as number), this.get(this.#members[2 * id + 1] as number)];
+    const pair = [this.get(this.member(id, 0)) ?? null, this.get(this.member(id, 1)) ?? null];
     return (this.#values[id] = Object.freeze(pair) as readonly Json[]);
   }
 }

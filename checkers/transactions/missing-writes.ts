@@ -65,7 +65,7 @@ export class AcknowledgedWrites {
 
   #countAttempts({ f, key = '', value, index }: Op, change: 1 | -1): void {
     const steps = microOperations(value, index);
-    if (steps.length === 0 && (f === 'write' || f === 'cas')) this.#deleted.add(canonicalJson(key));
+    if (steps.length === 0 && ['delete', 'write', 'cas'].includes(f)) this.#deleted.add(canonicalJson(key));
     for (const step of steps) {
       if (step.name !== 'w') continue;
       const id = canonicalJson([step.key, step.value]);

@@ -34,7 +34,7 @@ class ValueCodes {
   }
 
   valueOf(code: number): Json {
-    if (code === NIL) return null;
+    if (code < 0) return null;
     return code < directCodeLimit ? code : (this.#values[code - directCodeLimit] as Json);
   }
 }

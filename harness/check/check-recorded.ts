@@ -165,14 +165,11 @@ async function prepare(
   const object = objectOf(spec);
   // An initial value may stand for an absent key, and a broker may say "empty" while messages are in flight.
   const doubtsErrors = typeof initial === 'object' || spec.checker === 'queue';
-  // With another start, null identifies the delete that a read saw, which the weaker guarantees need.
-  const deletesWriteNull =
-    spec.checker === 'consistency'
-      ? initial !== undefined
-      : typeof initial === 'object' && initial.value === null;
-  const known = withKnownCalls(recorded, file, object, { nilReads, reading, doubtsErrors, deletesWriteNull });
+  const known = withKnownCalls(recorded, file, object, { nilReads, reading, doubtsErrors });
   const loaded = allow === undefined ? known : withoutRepeatedElements(known);
-  const options = { ...(loaded.initial && { initial: loaded.initial }), ...requested };
+  const startsAbsent = loaded.isNullAbsent === true && typeof initial === 'object' && initial.value === null;
+  const { initial: _, ...withoutInitial } = requested;
+  const options: CheckFileOptions = startsAbsent ? withoutInitial : requested;
   const search = { algorithm, threads, nilReads, orders };
   const exact =
     model === undefined

@@ -55,10 +55,13 @@ describe.each<[string, string, unknown, unknown, string[]]>([
   });
 });
 
-it('a register that was deleted has lost nothing', async () => {
-  const lines: Line[] = [['write', 1], read(1), ['write', null], finalRead('n1', null)];
-  expect(await printed(lines, ...regular)).toMatch(/^VALID/);
-});
+it.each<[Line]>([[['write', null]], [['delete']], [['cas', [1, null]]]])(
+  'a register that was deleted by %j has lost nothing',
+  async (deletion) => {
+    const lines: Line[] = [['write', 1], read(1), deletion, finalRead('n1', null)];
+    expect(await printed(lines, ...regular)).toMatch(/^VALID/);
+  },
+);
 
 it('transactions may number their nodes', async () => {
   const txn = (op: unknown[], fields = {}): Line => ['txn', [op], [op], {}, fields];

@@ -11,6 +11,7 @@ import { absenceMarkers } from './absence-markers.ts';
 import { absentUpdates, answeringErrors } from './answering-errors.ts';
 import { booleanLockResults, containsResults } from './boolean-results.ts';
 import { counterAmounts } from './counter-amounts.ts';
+import { deleteResults, emptyDeleteArguments, isExistenceFlag } from './delete-calls.ts';
 import { echoReplies } from './echo-replies.ts';
 import { emptyQueue } from './empty-queue.ts';
 import { failedTimeouts } from './failed-timeouts.ts';
@@ -33,8 +34,6 @@ interface CallSettings {
   readonly skipResults?: boolean;
   /** Even a clear "not found" or "empty" may not be an answer that this check can use. */
   readonly doubtsErrors?: boolean;
-  /** The check needs null as the value of a deleted register. */
-  readonly deletesWriteNull?: boolean;
   readonly reading: Reading;
 }
 
@@ -48,13 +47,14 @@ const returnsBoolean: UpdateRule = { isModeled: (result) => typeof result === 'b
 
 const register = [
   functionNames({ get: 'read', put: 'write', set: 'write', del: 'delete', remove: 'delete' }),
+  emptyDeleteArguments,
   storedValues,
   wrappedValues({ hasEnvelopes: false }),
   absenceMarkers('read'),
   absentUpdates(['cas', 'delete'], { f: 'read' }),
   answeringErrors({ f: 'read', clear: 'absent' }),
-  updateResults({ write, cas: conditional, delete: {} }),
-  nullKeys,
+  updateResults({ write, cas: conditional, delete: { isModeled: isExistenceFlag } }),
+  deleteResults,
 ];
 
 const versionedRegister = [
@@ -119,6 +119,7 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   echo: [echoReplies],
   kv: [
     functionNames({ del: 'delete', range: 'list' }),
+    emptyDeleteArguments,
     softwareVersions,
     kvTokens,
     absenceMarkers('get'),
@@ -142,8 +143,10 @@ export function withKnownCalls(
   const settings = { reading: new Reading(), ...given };
   // The kv checker counts its unused errors itself.
   const common = object === 'kv' ? [failedTimeouts, zeroCounts] : [failedTimeouts, zeroCounts, unusedErrors];
+  // Readers that rebuild the history would turn an absent value in a cas back into null.
+  const last = own === register ? [nullKeys] : [];
   try {
-    return [...own, ...common].reduce((read, reader) => reader(read, settings), loaded);
+    return [...own, ...common, ...last].reduce((read, reader) => reader(read, settings), loaded);
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     throw new HistoryFileError(name, loaded.lineOf?.(error.index), error.message);

@@ -1,6 +1,8 @@
+// Many recorders write null for the value of an absent key. This turns such calls into the model's own deletes and absent values.
+
+import { ABSENT } from '../../history/columns.ts';
 import type { History } from '../../history/history.ts';
 import { isPair } from '../../history/keys.ts';
-import type { Op } from '../../history/operation.ts';
 import {
   completionsWhere,
   hasOperation,
@@ -12,52 +14,49 @@ import type { Json } from '../../json.ts';
 import type { CallReader } from './known-calls.ts';
 
 /**
- * A cas from null creates a key. A cas to null, a delete and a write of nil delete it. In such a history null
- * is the value of an absent key, and the initial value of every key. Only JSON lines can distinguish null
- * from absent, and only if both occur. If no call has null for a value, deletes stay what they are.
+ * In a history with deletes, writes of nil or a cas from or to null, null means that the key is absent. Only JSON lines can
+ * distinguish null from absent, and only if both occur.
  */
-export const nullKeys: CallReader = (loaded, { nilReads, deletesWriteNull }) => {
+export const nullKeys: CallReader = (loaded) => {
   const { history, format, notes } = loaded;
   const hasNullCas = casWithNull(history).length > 0;
-  const hasDelete = hasCall(history, 'delete', isNil);
   // If no write has a value, the values are probably in another field.
   const hasNilWrite =
     hasCall(history, 'write', (form) => form === 'absent') &&
     (hasCall(history, 'write', (form) => form !== 'absent') ||
       hasCall(history, 'cas', (form) => form === 'naturals' || form === 'array'));
-  if (!hasNullCas && !hasDelete && !hasNilWrite) return loaded;
-  const storesNull = casStoresNull(history) || hasCall(history, 'write', (form) => form === 'null');
-  if (!hasNullCas && !hasNilWrite && !storesNull && deletesWriteNull !== true)
-    return { ...loaded, history: withoutNulls(history) };
-  if (format === 'jsonl' && storesNull && readsAbsent(history)) return loaded;
-  const isDeletion = ({ type, f, index }: Op): boolean => {
-    const argument = history.value(type === 'invoke' ? index : history.partner(index));
-    return f === 'delete'
-      ? (argument ?? null) === null
-      : f === 'write' && hasNilWrite && argument === undefined;
-  };
-  const withNull = (op: Op): Op => ({
-    ...op,
-    ...(isDeletion(op) ? { f: 'write', value: null } : {}),
-    ...(op.type === 'ok' && op.f === 'read' && op.value === undefined && nilReads !== 'unknown'
-      ? { value: null }
-      : {}),
-    ...(op.found === undefined ? {} : { found: { value: op.found.value ?? null } }),
-  });
+  if (!hasNullCas && !hasNilWrite && !hasCall(history, 'delete', isNil)) return loaded;
+  const hasNullWrite = hasCall(history, 'write', (form) => form === 'null');
+  if (format === 'jsonl' && (hasNullWrite || casStoresNull(history)) && readsAbsent(history)) return loaded;
   const added = [
     hasNullCas && 'a cas from or to null is treated as creating or deleting the key',
-    hasDelete && 'a delete is checked as a write of null, the value of an absent key',
-    hasNilWrite && 'a write without a value is checked as a write of null, the value of an absent key',
+    hasNullWrite && 'a write of null is treated as a delete',
+    hasNilWrite && 'a write without a value is treated as a delete',
   ].filter((note) => note !== false);
+  const deletingWrites = invocationsWhere(
+    history,
+    ({ f, argument }) => f === 'write' && (argument === 'null' || (hasNilWrite && argument === 'absent')),
+  );
   return {
     ...loaded,
-    history: history.changed(withNull),
-    initial: { value: null },
+    history: withAbsentInCas(withoutNulls(withDeletes(history, deletingWrites))),
+    isNullAbsent: true,
     notes: [...notes, ...added],
   };
 };
 
-/** The result of a delete is an acknowledgement, which has been checked already. */
+function withDeletes(history: History, writes: Int32Array): History {
+  if (writes.length === 0) return history;
+  const { columns, dictionary } = history.raw;
+  const f = columns.f.slice();
+  for (const id of writes) {
+    f[id] = dictionary.intern('delete');
+    if (history.partner(id) !== ABSENT) f[history.partner(id)] = f[id];
+  }
+  return history.withColumns({ f });
+}
+
+/** Also drops the results of deletes, which earlier readers have dealt with. */
 function withoutNulls(history: History): History {
   const withoutValue = [
     ...invocationsWhere(history, ({ argument }) => argument === 'null'),
@@ -71,8 +70,23 @@ function withoutNulls(history: History): History {
     .findingNothing(completionsWhere(history, ({ found }) => found === 'null'));
 }
 
+function withAbsentInCas(history: History): History {
+  const calls = casWithNull(history);
+  if (calls.length === 0) return history;
+  const { columns, dictionary } = history.raw;
+  const value = columns.value.slice();
+  for (const { id, pair } of calls) {
+    const [from, to] = pair.map((member) => dictionary.intern(member ?? undefined)) as [number, number];
+    const end = history.partner(id);
+    const isEchoed = end !== ABSENT && value[end] === value[id];
+    value[id] = dictionary.internPair(from, to);
+    if (isEchoed) value[end] = value[id];
+  }
+  return history.withColumns({ value });
+}
+
 export function casStoresNull(history: History): boolean {
-  return casWithNull(history).some(([, to]) => to === null);
+  return casWithNull(history).some(({ pair: [, to] }) => to === null);
 }
 
 function readsAbsent(history: History): boolean {
@@ -86,10 +100,11 @@ function hasCall(history: History, f: string, test: (argument: ValueForm) => boo
   return hasOperation(history, (kind) => kind.f === f && test(kind.argument));
 }
 
-/** The arguments of the cas calls from or to null. */
-function casWithNull(history: History): (readonly Json[])[] {
+/** The cas calls from or to null. */
+function casWithNull(history: History): { readonly id: number; readonly pair: readonly Json[] }[] {
   const invocations = invocationsWhere(history, ({ f, argument }) => f === 'cas' && argument === 'array');
-  return Array.from(invocations, (id) => history.value(id))
-    .filter((value) => isPair(value))
-    .filter((pair) => pair.includes(null));
+  return [...invocations].flatMap((id) => {
+    const pair = history.value(id);
+    return isPair(pair) && pair.includes(null) ? { id, pair } : [];
+  });
 }

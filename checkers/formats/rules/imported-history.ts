@@ -3,6 +3,7 @@
 // `ambiguity`.
 
 import { NO_PAIR } from '../../history/columns.ts';
+import { missingInvocationAdvice } from '../../history/columns-builder.ts';
 import { type History, HistoryBuilder, HistoryError, type NewOp } from '../../history/history.ts';
 import { FormatError, HistoryFileError, type Place } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
@@ -269,15 +270,16 @@ export class ImportedHistory {
     if (!places.has(op.f)) this.#uninvoked.set(name, places.set(op.f, place));
   }
 
-  /** A process that completes the clients' calls is a client too, and its results must not go unchecked. */
+  /** A process that completes the clients' calls, or any call if there is no client, is a client too. Its results must not go unchecked. */
   #refuseUninvoked(history: History): void {
     const otherFunctions = new Set<string>();
+    const hasClients = hasOperation(history, () => true);
     for (const [name, places] of this.#uninvoked) {
       if (this.renumbering.names.has(name)) continue;
       for (const [f, place] of places) {
-        if (!otherFunctions.has(f) && hasOperation(history, (kind) => kind.f === f))
+        if (!hasClients || (!otherFunctions.has(f) && hasOperation(history, (kind) => kind.f === f)))
           throw this.error(
-            `process ${quoted(name)} completes ${bare(f)} without invoking it; every completion needs an invocation before it`,
+            `process ${quoted(name)} completes ${bare(f)} without invoking it; ${missingInvocationAdvice(hasClients)}`,
             place,
           );
         otherFunctions.add(f);

@@ -4,6 +4,7 @@
 import type { Counterexample } from '../../counterexample.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
+import { casStates } from '../../objects/register/cas-pair.ts';
 import { acted, confirmed, isBefore } from './explanation.ts';
 
 export const cameBack = 'the deleted key came back';
@@ -14,7 +15,7 @@ export function describeMissedDelete(
   missed: Operation,
   reader: Operation,
 ): string | undefined {
-  if (missed.call.f !== 'delete') return undefined;
+  if (!isDelete(missed)) return undefined;
   return `${cameBack} when ${acted(reader)}, despite ${confirmed({ history }, missed, reader)}`;
 }
 
@@ -23,5 +24,16 @@ export function missesDelete({ shape, evidence, operations, culprit }: Counterex
   if (evidence !== undefined || (shape !== 'stale-read' && shape !== 'lost-write')) return false;
   const reader = operations.find(({ id }) => id === culprit);
   if (reader === undefined || !['read', 'cas'].includes(reader.call.f)) return false;
-  return operations.findLast((each) => isBefore(each, reader))?.call.f === 'delete';
+  const missed = operations.findLast((each) => isBefore(each, reader));
+  return missed !== undefined && isDelete(missed);
+}
+
+/** What to call the change that a wrong answer missed. */
+export function missedChange(violation: Counterexample): 'write' | 'delete' {
+  return missesDelete(violation) ? 'delete' : 'write';
+}
+
+function isDelete({ call }: Operation): boolean {
+  const states = casStates(call);
+  return call.f === 'delete' || (states !== undefined && states[1] === undefined);
 }

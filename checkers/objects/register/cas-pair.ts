@@ -8,6 +8,14 @@ export function casPair(call: Call): readonly [from: Json, to: Json] | undefined
   return [value[0] as Json, value[1] as Json];
 }
 
+/** Like {@link casPair}, with undefined for an absent key: a cas from it creates the key, and a cas to it deletes the key. */
+export function casStates(call: Call): readonly [from: Json | undefined, to: Json | undefined] | undefined {
+  const pair = casPair(call);
+  return pair !== undefined && call.isNullAbsent === true
+    ? [pair[0] ?? undefined, pair[1] ?? undefined]
+    : pair;
+}
+
 export const casRegisterCalls = { read: undefined, write: 'a value', cas: 'a value [from, to]' };
 
 /** A value may be a condition, which a register would ignore. */

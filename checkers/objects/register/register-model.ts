@@ -7,7 +7,7 @@ import { illegal, legal, type Model, type Move, type Step } from '../../model.ts
 import { withType } from '../../object-type.ts';
 import { readableJson } from '../../readable-json.ts';
 import { allowedCalls } from '../unsupported-input.ts';
-import { casPair, deleteCall, hasArgument } from './cas-pair.ts';
+import { casStates, deleteCall, hasArgument } from './cas-pair.ts';
 import { partitionRegister } from './partition-register.ts';
 
 /** Undefined: the key is absent. */
@@ -45,7 +45,7 @@ export function registerModel(
 
 function step(state: RegisterState, call: Call, result: Result | undefined): Step<RegisterState> {
   const { f, value } = call;
-  const pair = casPair(call);
+  const pair = casStates(call);
   if (result?.mismatch === true) {
     // The value that was found is unknown, but it was not the expected one.
     if (pair !== undefined && result.untold === true && !sameValue(state, pair[0])) return legal(state);
@@ -84,12 +84,12 @@ export function observe<State extends RegisterState>(
 }
 
 function move(call: Call, result: Result | undefined): Move<RegisterState> {
-  const pair = casPair(call);
+  const pair = casStates(call);
   if (result?.mismatch === true) {
     if (pair === undefined || result.untold !== true) return { needs: { state: result.value } };
     // `other` is nested deeper than the forbidden value. The most deeply nested one of several is therefore forbidden
     // by none of them.
-    return { forbids: { state: pair[0], other: [pair[0]] } };
+    return { forbids: { state: pair[0], other: [pair[0] ?? null] } };
   }
   if (pair !== undefined) {
     const [from, to] = pair;
@@ -103,7 +103,7 @@ function move(call: Call, result: Result | undefined): Move<RegisterState> {
 /** A cas from a value to the same value never changes anything. */
 function isObserver(call: Call, result: Result | undefined): boolean {
   if (call.f === 'read' || result?.mismatch === true) return true;
-  const pair = casPair(call);
+  const pair = casStates(call);
   return pair !== undefined && sameValue(pair[0], pair[1]);
 }
 

@@ -1,0 +1,128 @@
+// History files with deletes, as recorders write them.
+
+import { describe, expect, it } from 'vitest';
+import { checkText, jsonLines, type Line } from './recorded-file.fixture.ts';
+
+const _ = undefined;
+const read = (value: unknown): Line => ['read', _, value];
+const cameBack =
+  /^INVALID: stale read.*: the deleted key came back when process \d read 1, despite the (?:delete|cas)/;
+
+function table(...rows: string[]): string {
+  const timed = rows.map((row, at) => `0,k,${row},${2 * at},${2 * at + 1}`);
+  return ['process,key,f,value,type,error,start_ms,end_ms', ...timed].join('\n');
+}
+
+describe('beside a failed write', () => {
+  const start = ['write,1,ok,', 'write,2,fail,dropped'];
+
+  it.each(['delete,,ok,', 'write,,ok,', 'cas,"[1,null]",ok,'])('%s is a delete', async (deletion) => {
+    const text = table(...start, deletion, 'read,1,ok,');
+    expect(await checkText(text)).toMatch(cameBack);
+    expect(await checkText(text, '--assume indefinite:dropped')).toMatch(cameBack);
+  });
+
+  it('a process continues after an outcome that is assumed to be unknown', async () => {
+    const lines: Line[] = [
+      ['write', 1],
+      ['write', 2, _, { type: 'fail', error: 'dropped' }],
+      ['cas', [7, 8], false],
+      read(2),
+    ];
+    const text = jsonLines(...lines).replaceAll(/"process":\d/g, '"process":0');
+    expect(await checkText(text)).toMatch(/^INVALID.*process 0 read 2.*--assume indefinite:dropped/s);
+    expect(await checkText(text, '--assume indefinite:dropped')).toMatch(/^VALID/);
+  });
+});
+
+describe.each(['', '--initial null', '--model strict-cas-register', '--consistency read-after-write'])(
+  'a key that a cas creates, with "%s",',
+  (flags) => {
+    const lives: Line[] = [1, 2, 3].flatMap((value): Line[] => [
+      ['cas', [null, value]],
+      read(value),
+      value === 2 ? ['cas', [2, null]] : ['delete'],
+      read(null),
+    ]);
+
+    it('may be deleted and created again', async () => {
+      expect(await checkText(jsonLines(...lives), flags)).toMatch(/^VALID/);
+    });
+
+    it('is said to come back', async () => {
+      const text = await checkText(jsonLines(...lives, read(1)), flags);
+      expect(text).toMatch(/^INVALID.*the deleted key came back/);
+      expect(text).not.toMatch(/write of null|null was written/);
+    });
+  },
+);
+
+it('weaker guarantees hold for a key with many deletes', async () => {
+  const lines = [1, 2, 3].flatMap((value): Line[] => [['cas', [null, value]], ['delete'], read(null)]);
+  const text = jsonLines(...lines).replaceAll(/"process":\d/g, '"process":0');
+  const stale = jsonLines(read(1), read(null), read(2)).replaceAll(/"process":\d/g, '"process":1');
+  expect(await checkText(text + stale, '--consistency causal')).toMatch(/^VALID/);
+});
+
+it('a cas cannot create a key that exists, or fail to create one that does not', async () => {
+  const failed: Line = ['cas', [null, 2], _, { type: 'fail', found: {} }];
+  expect(await checkText(jsonLines(['write', 1], ['cas', [null, 2]], read(2)))).toMatch(/^INVALID/);
+  expect(await checkText(jsonLines(['write', 1], read(1), ['delete'], failed))).toMatch(
+    /^INVALID: impossible/,
+  );
+});
+
+it('a write of null is a delete, unless reads tell null from absent', async () => {
+  const lines: Line[] = [['cas', [null, 1]], read(1), ['write', null], read(null)];
+  expect(await checkText(jsonLines(...lines))).toMatch(/^VALID/);
+  expect(await checkText(jsonLines(...lines, read(1)))).toMatch(cameBack);
+  expect(await checkText(jsonLines(['write', null], ['delete'], read(_), read(null)))).toMatch(/^INVALID/);
+});
+
+it.each([
+  [true, true],
+  [true, false],
+  [1, 0],
+])('the results %j and %j of two deletes are named as not checked', async (first, second) => {
+  const lines: Line[] = [['write', 1], read(1), ['delete', _, first], ['delete', _, second]];
+  expect(await checkText(jsonLines(...lines, read(null)))).toMatch(
+    /^VALID.*not checked: result of delete \(2 times\).*--model kv/s,
+  );
+  expect(await checkText(jsonLines(...lines, read(1)))).toMatch(cameBack);
+});
+
+it('a delete that returned false may have been declined', async () => {
+  const text = jsonLines(['write', 1], ['delete', _, false], read(1));
+  expect(await checkText(text)).toMatch(/^UNKNOWN.*zero-count-failed/s);
+  expect(await checkText(text, '--assume zero-count-failed')).toMatch(/^VALID/);
+});
+
+it.each(['', '--model kv'])('a delete may have an empty string for a value, with "%s"', async (flags) => {
+  const records = (last: string): string =>
+    [
+      ['put', 'v', ''],
+      ['get', '', 'v'],
+      ['delete', '', ''],
+      ['get', '', last],
+    ]
+      .map(([op, value, output], at) => ({
+        client: 0,
+        op,
+        key: 'k',
+        value,
+        output,
+        call: 2 * at,
+        return: 2 * at + 1,
+      }))
+      .map((record) => JSON.stringify(record))
+      .join('\n');
+  expect(await checkText(records(''), flags)).toMatch(/^VALID/);
+  expect(await checkText(records('v'), flags)).toMatch(/^INVALID/);
+});
+
+it.each([7, 'alice'])('records of process %j with unknown time fields are rejected', async (process) => {
+  const record = { process, type: 'ok', f: 'write', value: 1, t0: 1, t1: 2 };
+  expect(await checkText(`${JSON.stringify(record)}\n`)).toMatch(
+    /^refused: h:1: .*time fields start and end/,
+  );
+});
