@@ -10,7 +10,7 @@ import { groupedDigits } from '../grouped-digits.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import { type Json, sameValue } from '../json.ts';
-import { list, observation, seconds, valueText } from '../linearizability/explain/describe-operation.ts';
+import { callNoun, list, observation, seconds } from '../linearizability/explain/describe-operation.ts';
 import { failedOperation, spanOf } from '../linearizability/explain/explanation.ts';
 import { operationRef } from '../operation-reference.ts';
 import { plural } from '../plural.ts';
@@ -353,7 +353,7 @@ export function observed(
 ): string {
   const { call, result, id, completedAt } = operation;
   if (result === undefined && completedAt !== Infinity) {
-    return `${seconds(history.time(completedAt))}: the ${call.f} of ${valueText(call.value)} failed (${operationRef(id)})`;
+    return `${seconds(history.time(completedAt))}: ${callNoun({ call })} failed (${operationRef(id)})`;
   }
   if (describe !== undefined) return observation(history, operation, describe);
   // Clients often record the value of a call as its result as well.

@@ -84,6 +84,24 @@ const deletedRegister = define<{ value?: Json | undefined }>({
   },
 });
 
+/** Like the workload's ordinary keys, with more deletes. */
+const oftenDeletedRegister = define<{ value?: Json | undefined }>({
+  checkers: [linearizable('cas-register'), readAfterWrite('cas-register')],
+  keys,
+  initial: () => ({}),
+  draw: ({ below, unique }, { value = 0 }) =>
+    [{ f: 'write', value: unique() }, { f: 'cas', value: [value, unique()] }, { f: 'delete' }][below(6)] ??
+    read,
+  apply(state, { f, value }) {
+    if (f === 'read') return { result: state.value };
+    const [from, to] = f === 'cas' ? (value as readonly Json[]) : [state.value, value];
+    if (from !== state.value)
+      return { refused: true, found: state.value === undefined ? {} : { value: state.value } };
+    state.value = to;
+    return {};
+  },
+});
+
 /** `take` removes and returns an element; without it, reads return all of them. */
 function collection(checkers: readonly BuiltInChecker[], put: string, take?: string): ObjectUnderTest {
   return define<Json[]>({
@@ -215,6 +233,7 @@ function transactions(write: 'append' | 'w'): ObjectUnderTest {
 
 export const objects: Readonly<Record<string, ObjectUnderTest>> = {
   'register with deletes': deletedRegister,
+  'register with deletes and cas': oftenDeletedRegister,
   register: register(
     [linearizable('cas-register'), causal('cas-register'), readAfterWrite('cas-register')],
     ({ unique }) => unique(),

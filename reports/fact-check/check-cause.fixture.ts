@@ -35,7 +35,7 @@ const healVerbs: Readonly<Record<string, readonly string[]>> = {
 /** What the checker's own sentence must begin with, for the names that the sentence of `why` rewords. */
 const meanings: Readonly<Record<string, RegExp>> = {
   'a stale read': /^stale read(?!.*may be lost)/,
-  'a stale read or a lost write': /^stale read.*may be lost/,
+  'a stale read or a lost write': /^stale read/,
   'the deleted key came back': /: the deleted key came back when /,
   'an acknowledged write is lost': /^lost write/,
   'an acknowledged write is missing': /^missing write/,
@@ -119,7 +119,8 @@ function namesCall(step: string, call: RecordedCall, culprit: RecordedCall | und
   return f === call.f && node === call.node && (value ?? own) === own && isRemarkTrue;
 }
 
-function namesViolation(name: string, { sentence, evidence }: Counterexample): boolean {
+function namesViolation(name: string, { sentence, evidence, mayBeLost }: Counterexample): boolean {
+  if (name === 'a stale read or a lost write' && mayBeLost !== true) return false;
   const [, anomaly] = /^the transactions contradict each other \((.*)\)$/.exec(name) ?? [];
   if (anomaly !== undefined) return evidence?.kind === 'cycle' && evidence.anomaly === anomaly;
   return meanings[name]?.test(sentence) ?? [':', ' on key '].some((end) => sentence.startsWith(name + end));

@@ -64,7 +64,7 @@ const sections: readonly (readonly [RegExp, readonly Form[]])[] = [
   [/^Cycle \(/, [...transactionLines, ...guaranteeLines]],
   [/^Wrong element$|wrong elements of this kind$/, [...elementLines, moreElements]],
   [/^Allowed: /, rangeLines],
-  [/^Faults (?:at that time|from the write on)$/, faultLines],
+  [/^Faults (?:at that time|from the (?:write|delete) on)$/, faultLines],
   [/^Node states$/, nodeLines],
   [/^Possible causes /, guesses],
 ];

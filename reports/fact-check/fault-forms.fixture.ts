@@ -258,10 +258,16 @@ export const faultLines: readonly Form[] = [
 
 /** The state that a node must have been in for a guess about it to make sense. */
 const premises: Readonly<Record<string, State>> = {
-  'acknowledged the write before a majority had it, and discarded it after a failover':
-    'was cut off from the majority',
-  'acknowledged the write before it was replicated or written to disk': 'was down',
-  'acknowledged the write before it was replicated or synced to disk': 'was down',
+  ...Object.fromEntries(
+    ['write', 'delete'].flatMap((change): [string, State][] => [
+      [
+        `acknowledged the ${change} before a majority had it, and discarded it after a failover`,
+        'was cut off from the majority',
+      ],
+      [`acknowledged the ${change} before it was replicated or written to disk`, 'was down'],
+      [`acknowledged the ${change} before it was replicated or synced to disk`, 'was down'],
+    ]),
+  ),
   'answered from its own state without contacting a majority': 'was cut off from the majority',
   'relied on a leadership or lease that expired during the pause': 'was paused',
   'relied on a lease that it measured with the skewed clock': 'had a skewed clock',
@@ -273,8 +279,10 @@ export const guesses: readonly Form[] = [
     (evidence, node, guess) => {
       const { shown, culprit } = evidence;
       const isAboutWrite = guess.startsWith('acknowledged');
+      const isAcknowledged = (call: RecordedCall): boolean =>
+        isOk(call) && call !== culprit && (call.f === 'delete') === guess.includes('the delete');
       const answered = shown.some(
-        (call) => call.node === node && (isAboutWrite ? isOk(call) && call !== culprit : call === culprit),
+        (call) => call.node === node && (isAboutWrite ? isAcknowledged(call) : call === culprit),
       );
       return (
         answered &&

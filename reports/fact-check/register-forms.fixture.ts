@@ -55,6 +55,22 @@ function isSeenAfter({ calls }: Evidence, write: RecordedCall, read: RecordedCal
   return calls.some((call) => precedes(read, call) && observed(call) === written(write));
 }
 
+/** Whether each later sighting of the write's value has another source, or precedes a sighting of what `reader` stored in its place. */
+function isGone(evidence: Evidence, write: RecordedCall, reader: RecordedCall): boolean {
+  const { calls } = evidence;
+  const stored = written(write) ?? '';
+  const replacement = written(reader);
+  return calls
+    .filter((call) => precedes(reader, call) && observed(call) === stored)
+    .every(
+      (sighting) =>
+        writersOf(evidence, stored, sighting).some((other) => precedes(write, other)) ||
+        calls.some(
+          (call) => replacement !== undefined && observed(call) === replacement && precedes(sighting, call),
+        ),
+    );
+}
+
 /** Whether the read found `old` after another call had written or found `newer`. */
 function readsAfter({ calls }: Evidence, read: RecordedCall, old: string, newer: string): boolean {
   return (
@@ -111,7 +127,7 @@ export const registerHeadlines: readonly Form[] = [
       isBefore(read) &&
       misses(read, call) &&
       writersOf(evidence, observed(read) ?? '').every((old) => tookEffectBefore(evidence, old, call)) &&
-      (kind === 'stale read' || !isSeenAfter(evidence, call, read)),
+      (kind === 'stale read' || isGone(evidence, call, read)),
   ),
   form`reads going backwards: the deleted key came back when ${acted}, although ${gap} ${actor} had ${deed}, which is newer`(
     (evidence, read, isGap, by, first) =>
@@ -130,7 +146,7 @@ export const registerHeadlines: readonly Form[] = [
   ),
   form`lost write: ${acted}, and ${acknowledged} is gone`(
     (evidence, read, { call, isBefore }) =>
-      isBefore(read) && misses(read, call) && !isSeenAfter(evidence, call, read),
+      isBefore(read) && misses(read, call) && isGone(evidence, call, read),
   ),
   form`reads going backwards: ${acted}, although ${gap} ${actor} had ${deed}, which is newer`(
     (evidence, read, isGap, by, first) =>

@@ -5,6 +5,7 @@ import { isOnlyMissing } from '../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { invocationsOn } from '../../checkers/history/operation-kinds.ts';
+import { missedChange } from '../../checkers/linearizability/explain/deleted-key.ts';
 import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { keyText, valueText } from '../text/operation-text.ts';
@@ -77,7 +78,7 @@ export function violationSections(
   const { title, lines } = details(isWhole);
   const sentence = (line: string) =>
     asSentence(safeLine(shortened(withOperationNumbers(line, run.history), maxLineLength)));
-  const isLostWrite = incidentOf(run.history, counterexample).act === 'acknowledged the write';
+  const isLostWrite = incidentOf(run.history, counterexample).act !== 'gave the wrong answer';
   const sections: [ViolationSection['name'], string, readonly string[]][] = [
     ['observed', 'Observed', counterexample.observed],
     ['reasons', reasonsTitle, counterexample.because],
@@ -85,7 +86,7 @@ export function violationSections(
     ['details', title, lines],
     [
       'faults',
-      isLostWrite ? 'Faults from the write on' : 'Faults at that time',
+      isLostWrite ? `Faults from the ${missedChange(counterexample)} on` : 'Faults at that time',
       faultLines(run, counterexample),
     ],
     ['nodes', 'Node states', describeNodeStates(run.history, counterexample, states)],

@@ -5,7 +5,7 @@ import type { Counterexample, ViolationShape } from '../../checkers/counterexamp
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../checkers/known-violations.ts';
-import { missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
+import { missedChange, missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
 import { operationRef } from '../../checkers/operation-reference.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { slowDiskFaults } from '../../harness/run/nemesis/machine/disk-faults.ts';
@@ -127,11 +127,13 @@ function wereAllKilled({ history, plan }: TestRun, { operations, culprit }: Coun
   );
 }
 
-function causeAfterRestart({ shape, mayBeLost, context = [] }: Counterexample): string {
+function causeAfterRestart(counterexample: Counterexample): string {
+  const { shape, mayBeLost, context = [] } = counterexample;
+  const change = missedChange(counterexample);
   // Later reads show that the store had not gone back for good.
   if (shape === 'stale-read' && mayBeLost !== true && context.length > 0)
-    return 'A node answered after the restart, before it had recovered the write.';
-  return 'The write was acknowledged before it was on disk, or it was not recovered after the restart.';
+    return `A node answered after the restart, before it had recovered the ${change}.`;
+  return `The ${change} was acknowledged before it was on disk, or it was not recovered after the restart.`;
 }
 
 function noFault(run: TestRun, counterexample: Counterexample): string[] {
@@ -197,15 +199,17 @@ const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards',
 const lostShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
 
 function causesOnNodes(
-  { shape, culprit }: Counterexample,
+  counterexample: Counterexample,
   { faults }: NodeStates,
   { reads, hasFixedPrimary }: TestRun['plan'],
 ): string[] {
+  const { shape, culprit } = counterexample;
   if (lostShapes.includes(shape)) {
     const writes = faults.filter(
       ({ operation }) => operation.id !== culprit && !isRead(operation.call, reads),
     );
-    return [...new Set(writes.flatMap((each) => causeOfLoss(each, hasFixedPrimary !== true) ?? []))];
+    const change = missedChange(counterexample);
+    return [...new Set(writes.flatMap((each) => causeOfLoss(each, change, hasFixedPrimary !== true) ?? []))];
   }
   if (!staleShapes.includes(shape)) return [];
   const own = faults.filter(({ operation }) => operation.id === culprit);
@@ -215,14 +219,15 @@ function causesOnNodes(
 /** `fault` is a fault on the node that acknowledged the lost write. */
 function causeOfLoss(
   { fault: { node, kind, fault }, timing }: FaultAtOperation,
+  change: string,
   canFailOver: boolean,
 ): string | undefined {
   if (kind === 'cut-off')
-    return `${node} may have acknowledged the write before a majority had it${canFailOver ? ', and discarded it after a failover' : ''}.`;
+    return `${node} may have acknowledged the ${change} before a majority had it${canFailOver ? ', and discarded it after a failover' : ''}.`;
   if (kind !== 'dead' || timing === 'healing') return undefined;
   // Only a power loss drops the page cache.
   const step = fault === 'power' ? 'synced' : 'written';
-  return `${node} may have acknowledged the write before it was replicated or ${step} to disk.`;
+  return `${node} may have acknowledged the ${change} before it was replicated or ${step} to disk.`;
 }
 
 /** `fault` is a fault on the node that returned the stale value. */
@@ -245,7 +250,8 @@ function commonCauses(counterexample: Counterexample, run: TestRun): readonly st
   if (evidence?.kind === 'cycle' && !missedConflict.test(evidence.anomaly)) return [];
   if (evidence !== undefined && shape === 'reads-disagree')
     return ['An update did not reach all nodes, or they merged concurrent updates differently.'];
-  return [typicalCauses[shape]].flat().flatMap((cause) => {
+  const causes = shape === 'lost-write' ? causesOfLost(missedChange(counterexample)) : typicalCauses[shape];
+  return [causes].flat().flatMap((cause) => {
     if (typeof cause === 'string') return [cause];
     return mayHave(cause.needs, run, counterexample) ? [cause.text] : (cause.otherwise ?? []);
   });
@@ -254,25 +260,28 @@ function commonCauses(counterexample: Counterexample, run: TestRun): readonly st
 /** `otherwise` replaces `text` in a run that rules out the premise. */
 type Cause = string | { readonly needs: Premise; readonly text: string; readonly otherwise?: string };
 
-/** Typical causes of each shape. */
-const typicalCauses: Readonly<Record<ViolationShape, Cause | readonly Cause[]>> = {
+function causesOfLost(change: string): readonly Cause[] {
+  return [
+    {
+      needs: 'restart',
+      text: `The ${change} was acknowledged before a majority had it on disk, and was lost with the nodes that had it.`,
+      otherwise: `The ${change} was acknowledged before a majority had it.`,
+    },
+    {
+      needs: 'failover',
+      text: `A node without the ${change} became leader, or an old copy of the data was restored.`,
+      otherwise: `An older value replaced the ${change}.`,
+    },
+  ];
+}
+
+/** Typical causes of the other shapes. */
+const typicalCauses: Readonly<Record<Exclude<ViolationShape, 'lost-write'>, Cause | readonly Cause[]>> = {
   'stale-read': {
     needs: 'leader',
     text: 'A follower served the read from stale state, or a leader served it without confirming its leadership.',
     otherwise: 'A node served the read from stale state.',
   },
-  'lost-write': [
-    {
-      needs: 'restart',
-      text: 'The write was acknowledged before a majority had it on disk, and was lost with the nodes that had it.',
-      otherwise: 'The write was acknowledged before a majority had it.',
-    },
-    {
-      needs: 'failover',
-      text: 'A node without the write became leader, or an old copy of the data was restored.',
-      otherwise: 'An older value replaced the write.',
-    },
-  ],
   'never-written':
     'The response belongs to another key or request (mixed-up responses on a connection, a reused buffer), or a client outside this history wrote the value.',
   'failed-took-effect':

@@ -6,7 +6,7 @@ import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import { sameValue } from '../../checkers/json.ts';
 import { isLoss } from '../../checkers/known-violations.ts';
-import { missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
+import { missedChange, missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
 import { certainAt } from './wrong-answers.ts';
 
 export interface Incident {
@@ -15,7 +15,7 @@ export interface Incident {
   readonly node: string | undefined;
   /** Its completion, in nanoseconds since the start of the run. */
   readonly time: number;
-  readonly act: 'acknowledged the write' | 'gave the wrong answer';
+  readonly act: `acknowledged the ${'write' | 'delete'}` | 'gave the wrong answer';
 }
 
 /** A loss is shown at its acknowledgment, since the read that reveals it usually comes after the last heal. */
@@ -26,7 +26,7 @@ export function incidentOf(history: History, violation: Counterexample): Inciden
     id,
     node: history.operation(id)?.node,
     time: write ? history.time(write.completedAt) : certainAt(history, violation),
-    act: write ? 'acknowledged the write' : 'gave the wrong answer',
+    act: write ? `acknowledged the ${missedChange(violation)}` : 'gave the wrong answer',
   };
 }
 

@@ -6,7 +6,7 @@ import type { Budget } from '../../checker.ts';
 import type { Counterexample } from '../../counterexample.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
-import { isExplained } from '../../known-violations.ts';
+import { isExplained, staleDataShapes } from '../../known-violations.ts';
 import { checkSubhistory } from '../check-subhistory.ts';
 import type { Verdict } from '../key-queue.ts';
 import { shrink } from '../shrink/shrink.ts';
@@ -45,12 +45,23 @@ function searchKey<State>(
     if (decision.validity !== 'invalid') return decision.validity === 'valid' ? 'nothing' : 'undecided';
     const shrunk = shrink(rest, decision, budget);
     const found = explain({ history, model, key, all, size, shrunk });
-    if (!isExplained(found, known)) return found;
+    const observers = shrunk.operations.filter((each) => isRead(each) || each.result?.mismatch === true);
+    if (!isExplained(found, observers.length > 0 ? known : withoutStaleKinds(known, found))) return found;
+    // An acknowledged write is forgotten last, since a later read may show that it is lost.
+    const forgotten =
+      observers.some(({ id }) => id === shrunk.culprit.id) || observers.length === 0
+        ? [shrunk.culprit]
+        : observers;
     const operations = rest
       .operations()
-      .flatMap((each) => (each.id === shrunk.culprit.id ? withUnknownOutcome(each) : each));
+      .flatMap((each) => (forgotten.some(({ id }) => id === each.id) ? withUnknownOutcome(each) : each));
     rest = subhistoryOf(model, operations, key);
   }
+}
+
+/** Stale reads do not explain a violation that takes no read. */
+function withoutStaleKinds(known: readonly string[], { shape }: Counterexample): readonly string[] {
+  return known.filter((kind) => kind === shape || !staleDataShapes.some((stale) => stale === kind));
 }
 
 function withUnknownOutcome(operation: Operation): readonly Operation[] {

@@ -25,7 +25,7 @@ export function valueText(value: Json | undefined): string {
 }
 
 /** `the write of 2`. */
-export function callNoun({ call, result }: Operation): string {
+export function callNoun({ call, result }: Pick<Operation, 'call' | 'result'>): string {
   const { f, value } = call;
   if (f === 'cas') return `the cas ${fromTo(value)}`;
   if (value !== undefined) return `the ${f} of ${valueText(value)}`;

@@ -1,7 +1,6 @@
 // Violation patterns of registers, and of any object whose calls each need or leave one specific state.
 
 import { maxOf } from '../../extremes.ts';
-import { phases } from '../../faults/fault-spans.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { operationRef } from '../../operation-reference.ts';
@@ -21,7 +20,7 @@ import {
   neverPut,
   timeAt,
 } from './explanation.ts';
-import { findSurvivingWrite } from './surviving-write.ts';
+import { fateOf, needsOf, possibleSources, seemedLost } from './write-fate.ts';
 
 /** Undefined for a model without moves, and for violations that need more than two operations and match no pattern. */
 export function explainMoves<State>(input: ExplanationInput<State>): Explanation | undefined {
@@ -38,11 +37,6 @@ export function explainMoves<State>(input: ExplanationInput<State>): Explanation
   if (other === undefined || shape === 'other')
     return explainFailedCas(input) ?? explainDisagreeingReads(input);
   return shape === 'double-cas' ? explainDoubleCas(input, other) : explainStaleValue(input, other);
-}
-
-/** The state that the operation is known to have observed. */
-function needsOf<State>({ model }: ExplanationInput<State>, operation: Operation) {
-  return operation.result && stateKeys(model, operation).needs;
 }
 
 /** The value that the culprit observed, as text. */
@@ -91,12 +85,10 @@ function explainNeverWritten<State>(input: ExplanationInput<State>): Explanation
 function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operation): Explanation {
   const { culprit, shape } = input.shrunk;
   const because = [whyOverwritten(input, newer)];
-  const { isLost, foundBy, context = [], survivor } = finalFateOf(input, newer);
-  const wasLost = seemedLost(input, newer);
+  const { isLost, foundBy, context = [], survivor } = fateOf(input, newer);
   const missedDelete = describeMissedDelete(input.history, newer, culprit);
   if (isLost === true) {
     return {
-      ...(wasLost === false && { formerShape: 'stale-read' }),
       shape: 'lost-write',
       title: 'lost write',
       happened: missedDelete ?? `${acted(culprit)}, and ${confirmed(input, newer, culprit)} is gone`,
@@ -129,8 +121,11 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   const happened = `${acted(culprit)} and missed ${confirmed(input, newer, culprit)}`;
   const mayBeLost = isLost !== false;
   const isSeenMeanwhile = witness !== undefined && !isBefore(witness, culprit);
-  const caveat = mayBeLost && !isSeenMeanwhile ? ', which may be lost: no later read returned it' : '';
-  const former = wasLost === true && { formerShape: 'lost-write' as const };
+  const stored = stateKeys(input.model, newer).leaves;
+  const isSeenLater = input.all.some((one) => isBefore(culprit, one) && needsOf(input, one) === stored);
+  const caveat =
+    mayBeLost && !isSeenMeanwhile && !isSeenLater ? ', which may be lost: no later read returned it' : '';
+  const former = seemedLost(input, newer) && { formerShape: 'lost-write' as const };
   return {
     shape,
     title: 'stale read',
@@ -175,19 +170,6 @@ function explainBothOrders<State>(input: ExplanationInput<State>, first: Operati
   };
 }
 
-interface WriteFate {
-  /** True if the value was lost, rather than just not yet replicated; undefined if a single read cannot tell. */
-  readonly isLost?: boolean;
-  /** The operations that observed the old value after the newer one was written. */
-  readonly foundBy: readonly Operation[];
-  /** Operations that together show that only some replicas had the old value. */
-  readonly context?: readonly Operation[];
-  /** A later write to another key, which was not lost. */
-  readonly survivor?: Operation;
-}
-
-const notLost: WriteFate = { isLost: false, foundBy: [] };
-
 /** An operation that observed the value of the write `newer`: the first one after the culprit, or else the last one. */
 function findWitness<State>(input: ExplanationInput<State>, newer: Operation): Operation | undefined {
   const { model, all, shrunk } = input;
@@ -201,94 +183,6 @@ function findWitness<State>(input: ExplanationInput<State>, newer: Operation): O
     ({ id, invokedAt }) => id !== newer.id && invokedAt < witness.completedAt,
   );
   return isAmbiguous ? undefined : witness;
-}
-
-function fateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
-  const { model, all, shrunk } = input;
-  const [old, lost] = [needsOf(input, shrunk.culprit), stateKeys(model, newer).leaves];
-  const sources = sourcesOf(model, all, shrunk.culprit);
-  if (lost === undefined || sources.some(({ invokedAt }) => invokedAt > newer.invokedAt)) return notLost;
-  const seen = all.filter((one) => needsOf(input, one) !== undefined);
-  const since = seen.filter((one) => isBefore(newer, one));
-  const foundBy = since.filter((one) => needsOf(input, one) === old);
-  if (foundBy.length === 0) return notLost;
-  const laterObserver = seen.find((one) => isBefore(shrunk.culprit, one) && needsOf(input, one) === lost);
-  if (laterObserver !== undefined) return { ...notLost, context: [laterObserver] };
-  // A cas executes on the authoritative copy, so it cannot be a stale read.
-  if (foundBy.some(({ call }) => model.move?.(call, undefined).leaves !== undefined))
-    return { isLost: true, foundBy };
-  const observers = seen.filter((one) => needsOf(input, one) === lost);
-  const holders = new Set(observers.map(({ node }) => node));
-  const lastSeen = observers.reduce((latest, { completedAt }) => Math.max(latest, completedAt), 0);
-  // A node that had the newer value no longer has it.
-  const gone = foundBy.filter(
-    ({ node, invokedAt }) => node !== undefined && holders.has(node) && invokedAt > lastSeen,
-  );
-  // Only an observation after the stale one can show that the newer value survived.
-  const [first, latest = first] = [foundBy[0], foundBy.at(-1)] as [Operation, Operation?];
-  const later = seen.filter((one) => isBefore(first, one));
-  const lastReaders = new Map(later.map((one) => [needsOf(input, one), one]));
-  const survivorRead = lastReaders.get(lost);
-  if (survivorRead !== undefined) return { ...notLost, context: [first, survivorRead] };
-  const foundAfter = (position: number): Operation =>
-    foundBy.find(({ invokedAt }) => invokedAt > position) ?? latest;
-  const last = latest.invokedAt;
-  for (const write of all) {
-    const { leaves } = stateKeys(model, write);
-    const reader = leaves === undefined ? undefined : lastReaders.get(leaves);
-    if (reader !== undefined && write.invokedAt > newer.invokedAt && write.completedAt < last)
-      return { ...notLost, context: [first, write, reader, foundAfter(write.completedAt)] };
-  }
-  if (gone.length > 0) return { isLost: true, foundBy: gone };
-  const other = later.find((one) => one.invokedAt < last && needsOf(input, one) !== old);
-  if (other !== undefined) return { ...notLost, context: [first, other, foundAfter(other.invokedAt)] };
-  // A node that has not been read since may still have it.
-  const nodesRead = new Set(foundBy.map(({ node }) => node));
-  const isGone = foundBy.length > 1 && all.every(({ node }) => nodesRead.has(node));
-  // Nodes that refuse reads cannot be asked. What no client finds once all faults are healed is lost.
-  const finalIndex = finalIndexOf(input);
-  const atEnd = seen.filter(({ invokedAt }) => invokedAt > finalIndex);
-  const isGoneAtEnd = atEnd.length > 0 && atEnd.every((one) => needsOf(input, one) === old);
-  return isGone || isGoneAtEnd ? { isLost: true, foundBy } : { foundBy };
-}
-
-/** Unless a final read or a cas has found the old value, the keys that a run writes only once show more than this one. */
-function finalFateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
-  const fate = fateOf(input, newer);
-  const finalIndex = finalIndexOf(input);
-  const isShown = fate.foundBy.some(({ call, invokedAt }) => call.f !== 'read' || invokedAt > finalIndex);
-  if (fate.isLost === false || isShown || finalIndex === Infinity) return fate;
-  // A store that is back at the old value has lost every write since.
-  const sources = possibleSources(input);
-  const isMissed = (one: Operation): boolean =>
-    isDone(one) &&
-    stateKeys(input.model, one).leaves !== undefined &&
-    sources.every((old) => isBefore(old, one));
-  const [firstMissed, second] = input.all.filter(
-    (one) => isMissed(one) && isBefore(one, input.shrunk.culprit),
-  );
-  // Other keys say nothing about a store that has dropped a single write.
-  if (firstMissed === undefined || second === undefined) return fate;
-  const survivor = findSurvivingWrite(input.history, finalIndex, firstMissed, input.shrunk.culprit);
-  return survivor === undefined ? fate : { ...notLost, survivor };
-}
-
-/** Whether the write looked lost before the final reads of a run. Undefined without those, or if the violation is one of them. */
-function seemedLost<State>(input: ExplanationInput<State>, newer: Operation): boolean | undefined {
-  const finalIndex = finalIndexOf(input);
-  if (finalIndex === Infinity || input.shrunk.culprit.invokedAt > finalIndex) return undefined;
-  const all = input.all.filter(({ invokedAt }) => invokedAt < finalIndex);
-  return fateOf({ ...input, all }, newer).isLost === true;
-}
-
-/** Where the final phase of a run begins; Infinity for any other history. */
-function finalIndexOf<State>({ history }: ExplanationInput<State>): number {
-  return phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
-}
-
-/** The operations that could have written the value that the culprit observed. */
-function possibleSources<State>({ model, all, shrunk: { culprit } }: ExplanationInput<State>): Operation[] {
-  return sourcesOf(model, all, culprit).filter(({ invokedAt }) => invokedAt < culprit.completedAt);
 }
 
 /** Why the culprit's value could no longer be current once `newer` had taken effect. */

@@ -21,6 +21,7 @@ import { noun, observation, seconds } from './describe-operation.ts';
 import { withEarliestFirst } from './earliest.ts';
 import { explainMoves } from './explain-moves.ts';
 import { acted, type Explanation, type ExplanationInput, spanOf } from './explanation.ts';
+import { findLoss } from './find-loss.ts';
 import { firstReadOfLoss } from './first-read.ts';
 import { longestOrders } from './longest-orders.ts';
 import { MAX_STALEST_READ_OPERATIONS, oldestRead, type StaleRead } from './oldest-read.ts';
@@ -102,7 +103,11 @@ export async function explainWorst<State>(
     firstByKey.set(subhistory, first);
     const explainKey = (shrunk: Shrunk): Counterexample =>
       explain({ history, model, key, all, size, shrunk });
-    const candidates = [...staleReads.map(({ shrunk }) => shrunk), first].map(explainKey);
+    const loss =
+      size <= MAX_STALEST_READ_OPERATIONS ? findLoss({ history, model, key, all }, limit) : undefined;
+    const candidates = [...staleReads.map(({ shrunk }) => shrunk), first, ...(loss ? [loss] : [])].map(
+      explainKey,
+    );
     const worst = candidates.toSorted((a, b) => compareViolations(history, a, b))[0] as Counterexample;
     const earlier = worst.shape === 'lost-write' ? firstReadOfLoss(model, all, worst) : undefined;
     const others = [...(earlier === undefined ? [] : [explainKey(earlier)]), ...candidates];

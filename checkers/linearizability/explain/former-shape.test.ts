@@ -1,4 +1,5 @@
-// Users have accepted violations under the shape that they had before a run's final reads were taken into account.
+// Users have accepted violations under the shape that they had before a run's final reads were taken into account. A loss has no
+// former shape, since accepting stale reads must not accept it.
 
 import { expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
@@ -11,7 +12,7 @@ const reads = (value: number, count: number) =>
   Array.from({ length: count }, (_, i) => read(1 + (i % 3), value)).flat();
 
 it.each([
-  [1, 1, { shape: 'lost-write', formerShape: 'stale-read' }],
+  [1, 1, { shape: 'lost-write', formerShape: undefined }],
   [6, 2, { shape: 'stale-read', formerShape: 'lost-write' }],
   [6, 1, { shape: 'lost-write', formerShape: undefined }],
   [1, 2, { shape: 'stale-read', formerShape: undefined }],

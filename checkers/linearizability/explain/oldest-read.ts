@@ -6,6 +6,7 @@ import { firstIndex } from '../../first-index.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
+import { pushTo } from '../../push-to.ts';
 import { stateKeys } from '../shrink/direct-contradiction.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 
@@ -21,15 +22,7 @@ export interface StaleRead {
 /** In longer histories, finding the stalest read takes more time than it is worth. */
 export const MAX_STALEST_READ_OPERATIONS = 200_000;
 
-type Key = string | number;
-
-interface Value {
-  writes: number;
-  /** The invocation of the last write. */
-  readonly writtenAt: number;
-  /** When the value had certainly taken effect: its write had completed, or it had been read. */
-  certainAt: number;
-}
+type Key = string | number | undefined;
 
 /**
  * With `lost`, considers only writes that no operation observed. With `inFault`, returns the oldest of the
@@ -46,10 +39,14 @@ export function oldestRead<State>(
     const age = history.time(read.invokedAt) - history.time(newer.completedAt);
     const faults = countSharedFaults(history, newer, read);
     if (oldest !== undefined && ((inFault ? faults - oldest.faults : 0) || age - oldest.age) <= 0) continue;
-    const shrunk = { operations: [newer, read], culprit: read, start: 'any', shape: 'stale-read' } as const;
-    oldest = { shrunk, age, faults };
+    oldest = { shrunk: proofOfMiss(newer, read), age, faults };
   }
   return oldest;
+}
+
+/** `read` observed a value that had been replaced when `newer` completed. */
+export function proofOfMiss(newer: Operation, read: Operation): Shrunk {
+  return { operations: [newer, read], culprit: read, start: 'any', shape: 'stale-read' };
 }
 
 /** Each read of a value that had certainly been replaced, with the first write that it missed. */
@@ -59,31 +56,9 @@ export function missedWrites<State>(
   lost = false,
 ): readonly { readonly newer: Operation; readonly read: Operation }[] {
   if (model.move === undefined) return [];
-  const values = new Map<Key, Value>([
-    [model.key(model.init()), { writes: 1, writtenAt: -1, certainAt: -1 }],
-  ]);
-  const seen = new Set<Key>();
   const keys = operations.map((operation) => stateKeys(model, operation));
-  operations.forEach(({ invokedAt, completedAt, result }, i) => {
-    const { needs, leaves } = keys[i] ?? {};
-    if (leaves !== undefined) {
-      const { writes, certainAt } = values.get(leaves) ?? { writes: 0, certainAt: Infinity };
-      values.set(leaves, {
-        writes: writes + 1,
-        writtenAt: invokedAt,
-        certainAt: Math.min(certainAt, completedAt),
-      });
-    }
-    if (needs !== undefined && result !== undefined) seen.add(needs);
-  });
-  const observedBy = (i: number): Value | undefined => {
-    const needs = keys[i]?.needs;
-    return needs === undefined ? undefined : values.get(needs);
-  };
-  operations.forEach(({ completedAt }, i) => {
-    const value = observedBy(i);
-    if (value !== undefined) value.certainAt = Math.min(value.certainAt, completedAt);
-  });
+  const seen = new Set(keys.filter((_, i) => operations[i]?.result !== undefined).map(({ needs }) => needs));
+  const certainAt = certainTimes(model.key(model.init()), operations, keys);
   // Sorted by invocation. `firstDone[i]` is the write that completes first among those from `i` on.
   const writes = operations
     .filter(({ result }, i) => {
@@ -97,9 +72,37 @@ export function missedWrites<State>(
     if (own !== undefined && later !== undefined && later.completedAt < own.completedAt) firstDone[i] = later;
   }
   return operations.flatMap((read, i) => {
-    const value = observedBy(i);
-    if (read.result === undefined || value?.writes !== 1 || value.certainAt < value.writtenAt) return [];
-    const newer = firstDone[firstIndex(writes.length, (at) => writes[at]!.invokedAt > value.certainAt)];
+    const since = certainAt(read, keys[i]?.needs);
+    const newer = firstDone[firstIndex(writes.length, (at) => writes[at]!.invokedAt > since)];
     return newer === undefined || newer.completedAt >= read.invokedAt ? [] : { newer, read };
   });
+}
+
+/**
+ * Returns a function that tells when every write that a read may have seen had taken effect: it had completed, or it is the only
+ * write of its value and had been read. Infinity if that is unknown.
+ */
+function certainTimes(
+  initial: Key,
+  operations: readonly Operation[],
+  keys: readonly { readonly needs: Key; readonly leaves: Key }[],
+): (read: Operation, value: Key) => number {
+  /** By value, in the order of invocation. `allDoneAt` includes the earlier writes. */
+  const writes = new Map([[initial, [{ invokedAt: -1, allDoneAt: -1 }]]]);
+  const firstSeenAt = new Map<Key, number>();
+  operations.forEach(({ invokedAt, completedAt }, i) => {
+    const { needs, leaves } = keys[i] ?? {};
+    firstSeenAt.set(needs, Math.min(firstSeenAt.get(needs) ?? Infinity, completedAt));
+    if (leaves === undefined) return;
+    const allDoneAt = Math.max(writes.get(leaves)?.at(-1)?.allDoneAt ?? -1, completedAt);
+    pushTo(writes, leaves, { invokedAt, allDoneAt });
+  });
+  return ({ completedAt, result }, value) => {
+    const own = writes.get(value) ?? [];
+    const last = own[firstIndex(own.length, (at) => own[at]!.invokedAt > completedAt) - 1];
+    if (last === undefined || result === undefined) return Infinity;
+    if (own.length > 1) return last.allDoneAt;
+    const seenAt = firstSeenAt.get(value) ?? Infinity;
+    return seenAt < last.invokedAt ? Infinity : Math.min(last.allDoneAt, seenAt);
+  };
 }

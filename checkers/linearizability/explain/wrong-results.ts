@@ -7,7 +7,7 @@ import type { Invalid } from '../algorithm.ts';
 import { invalidityTest, type Shrunk, shrink } from '../shrink/shrink.ts';
 import { prefix } from '../shrink/subhistories.ts';
 import type { Subhistory } from '../subhistory.ts';
-import { MAX_STALEST_READ_OPERATIONS, missedWrites } from './oldest-read.ts';
+import { MAX_STALEST_READ_OPERATIONS, missedWrites, proofOfMiss } from './oldest-read.ts';
 
 const MAX_SEARCH_MS = 3000;
 const MAX_CONFIGURATIONS = 200_000;
@@ -42,8 +42,7 @@ export function wrongResults<State>(
     const guard = modelGuard(model, budget);
     guard(() => {
       const all = subhistory.operations();
-      for (const { newer, read } of missedWrites(model, all))
-        include(subhistory, { culprit: read, operations: [newer, read], start: 'any', shape: 'stale-read' });
+      for (const { newer, read } of missedWrites(model, all)) include(subhistory, proofOfMiss(newer, read));
       const end = firstEnd ?? 0;
       if (shrunk.has(subhistory) || (decision.reached ?? 0) >= end) return;
       if (invalidityTest(model, limits)(prefix(model, all, end - 1), 'initial'))

@@ -1,0 +1,27 @@
+// Looks for a lost write anywhere on a key. Its first violation may be a harmless stale read.
+
+import type { Budget } from '../../checker.ts';
+import type { Shrunk } from '../shrink/shrink.ts';
+import type { ExplanationInput } from './explanation.ts';
+import { missedWrites, proofOfMiss } from './oldest-read.ts';
+import { fateOf } from './write-fate.ts';
+
+/** Each try reads all operations of the key. This limits their total. */
+const MAX_OPERATIONS = 200_000;
+
+/** Tries the last read that missed each write, the latest first. */
+export function findLoss<State>(
+  input: Omit<ExplanationInput<State>, 'shrunk'>,
+  budget: Budget,
+): Shrunk | undefined {
+  const lastMisses = new Map(missedWrites(input.model, input.all).map(({ newer, read }) => [newer, read]));
+  const tried = [...lastMisses]
+    .sort(([, a], [, b]) => b.id - a.id)
+    .slice(0, Math.ceil(MAX_OPERATIONS / input.all.length));
+  for (const [newer, read] of tried) {
+    if (budget.giveUp(0) !== undefined) break;
+    const shrunk = proofOfMiss(newer, read);
+    if (fateOf({ ...input, shrunk }, newer).isLost === true) return shrunk;
+  }
+  return undefined;
+}

@@ -1,0 +1,251 @@
+// Tells a write that is lost from one that a stale read missed. The last reads of the old value decide: a replica that lagged
+// earlier says nothing about a loss that came later.
+
+import { maxOf, minOf } from '../../extremes.ts';
+import { phases } from '../../faults/fault-spans.ts';
+import type { Operation } from '../../history/operation.ts';
+import { sourcesOf, stateKeys } from '../shrink/direct-contradiction.ts';
+import { actor, type ExplanationInput, isBefore, isDone } from './explanation.ts';
+import { findSurvivingWrite } from './surviving-write.ts';
+
+export interface WriteFate {
+  /** True if the value was lost, rather than just not yet replicated; undefined if a single read cannot tell. */
+  readonly isLost?: boolean;
+  /** The operations that observed the old value after the newer one was written. */
+  readonly foundBy: readonly Operation[];
+  /** Operations that together show that only some replicas had the old value. */
+  readonly context?: readonly Operation[];
+  /** A later write to another key, which was not lost. */
+  readonly survivor?: Operation;
+}
+
+const notLost: WriteFate = { isLost: false, foundBy: [] };
+
+/** The fate of the write `newer`, which the culprit missed. */
+export function fateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
+  const fate = fateOnKey(input, newer);
+  const finalIndex = finalIndexOf(input);
+  // Unless a final read or a cas has found the old value, the keys that a run writes only once show more than this one.
+  const isShown = fate.foundBy.some(({ call, invokedAt }) => call.f !== 'read' || invokedAt > finalIndex);
+  if (fate.isLost === false || isShown || finalIndex === Infinity) return fate;
+  // A store that is back at the old value has lost every write since.
+  const sources = possibleSources(input);
+  const isMissed = (one: Operation): boolean =>
+    isDone(one) && leavesOf(input, one) !== undefined && sources.every((old) => isBefore(old, one));
+  const [firstMissed, second] = input.all.filter(
+    (one) => isMissed(one) && isBefore(one, input.shrunk.culprit),
+  );
+  // Other keys say nothing about a store that has dropped a single write.
+  if (firstMissed === undefined || second === undefined) return fate;
+  const survivor = findSurvivingWrite(input.history, finalIndex, firstMissed, input.shrunk.culprit);
+  return survivor === undefined ? fate : { ...notLost, survivor };
+}
+
+/** Whether the write looked lost before the final reads of a run. False without those, or if the violation is one of them. */
+export function seemedLost<State>(input: ExplanationInput<State>, newer: Operation): boolean {
+  const finalIndex = finalIndexOf(input);
+  if (finalIndex === Infinity || input.shrunk.culprit.invokedAt > finalIndex) return false;
+  const all = input.all.filter(({ invokedAt }) => invokedAt < finalIndex);
+  return fateOnKey({ ...input, all }, newer).isLost === true;
+}
+
+function fateOnKey<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
+  const misses = missesOf(input, newer);
+  const fate = fateGiven(input, newer, misses);
+  const lossEnd = fate.isLost === true ? undefined : lastMissOfStore(input, misses);
+  if (lossEnd === undefined) return fate;
+  // A node that lags while new writes succeed says nothing about a loss before those.
+  const earlierFate = fateGiven(input, newer, misses.slice(0, misses.indexOf(lossEnd) + 1));
+  return earlierFate.isLost === true ? earlierFate : fate;
+}
+
+/** The last miss that shows the whole store at the old value: a cas, or the read with which all nodes have returned it in a row. */
+function lastMissOfStore<State>(
+  input: ExplanationInput<State>,
+  misses: readonly Operation[],
+): Operation | undefined {
+  const nodeCount = new Set(input.all.map(({ node }) => node)).size;
+  const isMiss = new Set(misses);
+  const nodes = new Set<string | undefined>();
+  let inRow = 0;
+  let last: Operation | undefined;
+  const isShown = (): boolean => inRow > 1 && nodes.size === nodeCount;
+  for (const one of input.all) {
+    if (isMiss.has(one)) {
+      const wasShown = isShown();
+      nodes.add(one.node);
+      inRow++;
+      if (!wasShown && (isShown() || isCas(input, one))) last = one;
+    } else if (needsOf(input, one) !== undefined) {
+      nodes.clear();
+      inRow = 0;
+    }
+  }
+  return last;
+}
+
+function fateGiven<State>(
+  input: ExplanationInput<State>,
+  newer: Operation,
+  misses: readonly Operation[],
+): WriteFate {
+  const { all, shrunk } = input;
+  const { culprit } = shrunk;
+  const [old, lost] = [needsOf(input, culprit), leavesOf(input, newer)];
+  const [first, last] = [misses[0], misses.at(-1)];
+  if (lost === undefined || first === undefined || last === undefined) return notLost;
+  const survivals = survivalsOf(input, newer, last);
+  const sightings = survivals.filter(({ write }) => write.id === newer.id).map(({ reader }) => reader);
+  const laterSighting = sightings.find((one) => isBefore(culprit, one));
+  if (laterSighting !== undefined && !outlives(input, culprit, sightings))
+    return { ...notLost, context: [laterSighting] };
+  if (misses.some((one) => isCas(input, one))) return { isLost: true, foundBy: misses };
+  // Only an observation after a stale one can show that a newer value survived.
+  const survival = survivals.findLast(({ reader }) => isBefore(first, reader));
+  const lasting = notBefore(misses, survival?.reader);
+  const gone = missesOfHolders(input, newer, sightings, lasting);
+  if (gone.length > 0) return { isLost: true, foundBy: gone };
+  const other = all.findLast(
+    (one) => isBefore(first, one) && one.invokedAt < last.invokedAt && (needsOf(input, one) ?? old) !== old,
+  );
+  const foundBy = notBefore(lasting, other);
+  if (isGoneEverywhere(input, foundBy)) return { isLost: true, foundBy };
+  const missAfter = (position: number): Operation =>
+    misses.find(({ invokedAt }) => invokedAt > position) ?? last;
+  if (survival?.write.id === newer.id) return { ...notLost, context: [first, survival.reader] };
+  if (survival !== undefined) {
+    const { write, reader } = survival;
+    return { ...notLost, context: [first, write, reader, missAfter(write.completedAt)] };
+  }
+  return other === undefined
+    ? { foundBy }
+    : { ...notLost, context: [first, other, missAfter(other.invokedAt)] };
+}
+
+/** The observations of the culprit's value after `newer`, until another call could have restored that value, as a delete does. */
+function missesOf<State>(input: ExplanationInput<State>, newer: Operation): Operation[] {
+  const { model, all, shrunk } = input;
+  const restorers = sourcesOf(model, all, shrunk.culprit).filter(
+    ({ invokedAt }) => invokedAt > newer.invokedAt,
+  );
+  const restoredAt = minOf(restorers.map(({ invokedAt }) => invokedAt));
+  if (restoredAt < shrunk.culprit.completedAt) return [];
+  const old = needsOf(input, shrunk.culprit);
+  return all.filter(
+    (one) => isBefore(newer, one) && one.completedAt < restoredAt && needsOf(input, one) === old,
+  );
+}
+
+interface Survival {
+  readonly write: Operation;
+  readonly reader: Operation;
+}
+
+/** The observations of `newer`, and of the later writes that `lastMiss` missed. Not those that a write after that can explain. */
+function survivalsOf<State>(
+  input: ExplanationInput<State>,
+  newer: Operation,
+  lastMiss: Operation,
+): Survival[] {
+  const missed = new Map([[leavesOf(input, newer), newer]]);
+  const rewrittenAt = new Map<StateKey, number>();
+  for (const write of input.all) {
+    const value = leavesOf(input, write);
+    if (value === undefined || write.invokedAt <= newer.invokedAt) continue;
+    if (isBefore(write, lastMiss) && !missed.has(value)) missed.set(value, write);
+    if (isBefore(lastMiss, write) && !rewrittenAt.has(value)) rewrittenAt.set(value, write.invokedAt);
+  }
+  return input.all.flatMap((reader) => {
+    const value = needsOf(input, reader);
+    const write = missed.get(value);
+    if (write === undefined || isBefore(reader, write)) return [];
+    return reader.completedAt < (rewrittenAt.get(value) ?? Infinity) ? { write, reader } : [];
+  });
+}
+
+/** Whether the value that a cas stored was observed after all the sightings of the write that it missed. */
+function outlives<State>(
+  input: ExplanationInput<State>,
+  cas: Operation,
+  sightings: readonly Operation[],
+): boolean {
+  const stored = leavesOf(input, cas);
+  const lastSeen = maxOf(sightings.map(({ completedAt }) => completedAt));
+  return (
+    stored !== undefined &&
+    input.all.some((one) => one.invokedAt > lastSeen && needsOf(input, one) === stored)
+  );
+}
+
+/** A cas executes on the authoritative copy, so it cannot be a stale read, and does not show what its own node has. */
+function isCas<State>({ model }: ExplanationInput<State>, { call }: Operation): boolean {
+  return model.move?.(call, undefined).leaves !== undefined;
+}
+
+function notBefore(operations: readonly Operation[], limit: Operation | undefined): readonly Operation[] {
+  return limit === undefined ? operations : operations.filter((one) => !isBefore(one, limit));
+}
+
+/** The misses on nodes that had the newer value, after the last sighting of it. */
+function missesOfHolders<State>(
+  input: ExplanationInput<State>,
+  newer: Operation,
+  sightings: readonly Operation[],
+  misses: readonly Operation[],
+): Operation[] {
+  const { model, all, shrunk } = input;
+  const [old, lost] = [needsOf(input, shrunk.culprit), leavesOf(input, newer)];
+  // A node that finds a key absent may be far behind, unless it has had the old value.
+  const isRepeated =
+    lost === model.key(model.init()) || all.some((one) => one.id < newer.id && leavesOf(input, one) === lost);
+  const oldSince = new Map<string | undefined, Operation>();
+  for (const one of all)
+    if (needsOf(input, one) === old && !isCas(input, one) && !oldSince.has(one.node))
+      oldSince.set(one.node, one);
+  const holders = new Set(
+    sightings
+      .filter((one) => !isCas(input, one))
+      .filter((one) => !isRepeated || isBefore(oldSince.get(one.node) ?? one, one))
+      .map(({ node }) => node),
+  );
+  const lastSeen = maxOf(sightings.map(({ completedAt }) => completedAt));
+  return misses.filter(
+    ({ node, invokedAt }) => node !== undefined && holders.has(node) && invokedAt > lastSeen,
+  );
+}
+
+function isGoneEverywhere<State>(input: ExplanationInput<State>, misses: readonly Operation[]): boolean {
+  // A node that has not been read since may still have the newer value.
+  const nodesRead = new Set(misses.map(({ node }) => node));
+  if (misses.length > 1 && input.all.every(({ node }) => nodesRead.has(node))) return true;
+  // Nodes that refuse reads cannot be asked. What no client finds once all faults are healed is lost.
+  const finalIndex = finalIndexOf(input);
+  const atEnd = input.all.filter((one) => one.invokedAt > finalIndex && needsOf(input, one) !== undefined);
+  const lastAnswers = [...new Map(atEnd.map((one) => [actor(one), one])).values()];
+  return lastAnswers.length > 0 && lastAnswers.every((one) => misses.includes(one));
+}
+
+/** Where the final phase of a run begins; Infinity for any other history. */
+function finalIndexOf<State>({ history }: ExplanationInput<State>): number {
+  return phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
+}
+
+type StateKey = string | number | undefined;
+
+/** The state that the operation is known to have observed. */
+export function needsOf<State>({ model }: ExplanationInput<State>, operation: Operation): StateKey {
+  return operation.result && stateKeys(model, operation).needs;
+}
+
+function leavesOf<State>({ model }: ExplanationInput<State>, operation: Operation): StateKey {
+  return stateKeys(model, operation).leaves;
+}
+
+/** The operations that could have written the value that the culprit observed. */
+export function possibleSources<State>({
+  model,
+  all,
+  shrunk: { culprit },
+}: ExplanationInput<State>): Operation[] {
+  return sourcesOf(model, all, culprit).filter(({ invokedAt }) => invokedAt < culprit.completedAt);
+}
