@@ -10,7 +10,7 @@ import { proofOfMiss } from './oldest-read.ts';
 
 /**
  * `operations` are a write and a later read of the value that it had replaced. Every operation that began after the write, and
- * observed that value, is as impossible as the read. Returns the proof for the one that completed first after the write's
+ * observed that value, is as impossible as the read. Returns the proof for the one that completed first after another
  * value was last seen, unless that is the read.
  */
 export function firstReadOfLoss<State>(
@@ -21,9 +21,8 @@ export function firstReadOfLoss<State>(
   if (write === undefined || read === undefined) return undefined;
   const { needs } = stateKeys(model, read);
   if (needs === undefined) return undefined;
-  const { leaves } = stateKeys(model, write);
   const lastSeen = all.findLast(
-    (one) => one.invokedAt < read.invokedAt && stateKeys(model, one).needs === leaves,
+    (one) => one.invokedAt < read.invokedAt && (stateKeys(model, one).needs ?? needs) !== needs,
   );
   const culprit = all
     .filter((one) => one.invokedAt > write.completedAt && stateKeys(model, one).needs === needs)

@@ -3,6 +3,7 @@
 
 import { maxOf, minOf } from '../../extremes.ts';
 import { phases } from '../../faults/fault-spans.ts';
+import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { sourcesOf, stateKeys } from '../shrink/direct-contradiction.ts';
 import { actor, type ExplanationInput, isBefore, isDone } from './explanation.ts';
@@ -25,26 +26,36 @@ const notLost: WriteFate = { isLost: false, foundBy: [] };
 export function fateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
   const fate = fateOnKey(input, newer);
   const finalIndex = finalIndexOf(input);
+  if (fate.isLost === false || finalIndex === Infinity) return fate;
   // Unless a final read or a cas has found the old value, the keys that a run writes only once show more than this one.
-  const isShown = fate.foundBy.some(({ call, invokedAt }) => call.f !== 'read' || invokedAt > finalIndex);
-  if (fate.isLost === false || isShown || finalIndex === Infinity) return fate;
+  const settledAt = settledIndexOf(input.history, finalIndex);
+  if (fate.foundBy.some(({ call, invokedAt }) => call.f !== 'read' || invokedAt > settledAt)) return fate;
   // A store that is back at the old value has lost every write since.
   const sources = possibleSources(input);
   const isMissed = (one: Operation): boolean =>
     isDone(one) && leavesOf(input, one) !== undefined && sources.every((old) => isBefore(old, one));
-  const [firstMissed, second] = input.all.filter(
-    (one) => isMissed(one) && isBefore(one, input.shrunk.culprit),
-  );
+  const missed = input.all.filter((one) => isMissed(one) && isBefore(one, input.shrunk.culprit));
   // Other keys say nothing about a store that has dropped a single write.
-  if (firstMissed === undefined || second === undefined) return fate;
-  const survivor = findSurvivingWrite(input.history, finalIndex, firstMissed, input.shrunk.culprit);
+  if (missed.length < 2) return fate;
+  const survivor = findSurvivingWrite(input.history, finalIndex, missed, input.shrunk.culprit);
   return survivor === undefined ? fate : { ...notLost, survivor };
 }
 
-/** Whether the write looked lost before the final reads of a run. False without those, or if the violation is one of them. */
+/** After a restart, all nodes may lag until a write commits. This is where the first one of the final phase completes, if there is any. */
+function settledIndexOf(history: History, finalIndex: number): number {
+  for (let end = finalIndex; end < history.length; end++) {
+    const isAcknowledged = history.type(end) === 'ok' && !history.isNemesis(end);
+    if (isAcknowledged && history.f(end) !== 'read' && history.partner(end) > finalIndex) return end;
+  }
+  return finalIndex;
+}
+
+/** Whether the write looks lost from its own key, with or without a run's final reads. False for any other history. */
 export function seemedLost<State>(input: ExplanationInput<State>, newer: Operation): boolean {
   const finalIndex = finalIndexOf(input);
-  if (finalIndex === Infinity || input.shrunk.culprit.invokedAt > finalIndex) return false;
+  if (finalIndex === Infinity) return false;
+  if (fateOnKey(input, newer).isLost === true) return true;
+  if (input.shrunk.culprit.invokedAt > finalIndex) return false;
   const all = input.all.filter(({ invokedAt }) => invokedAt < finalIndex);
   return fateOnKey({ ...input, all }, newer).isLost === true;
 }
@@ -104,12 +115,14 @@ function fateGiven<State>(
   const survival = survivals.findLast(({ reader }) => isBefore(first, reader));
   const lasting = notBefore(misses, survival?.reader);
   const gone = missesOfHolders(input, newer, sightings, lasting);
-  if (gone.length > 0) return { isLost: true, foundBy: gone };
+  // If a newer value was seen after the culprit, only a later read can show a loss.
+  const canShowLoss = survival === undefined || !isBefore(culprit, survival.reader);
+  if (canShowLoss && gone.length > 0) return { isLost: true, foundBy: gone };
   const other = all.findLast(
     (one) => isBefore(first, one) && one.invokedAt < last.invokedAt && (needsOf(input, one) ?? old) !== old,
   );
   const foundBy = notBefore(lasting, other);
-  if (isGoneEverywhere(input, foundBy)) return { isLost: true, foundBy };
+  if (canShowLoss && isGoneEverywhere(input, foundBy)) return { isLost: true, foundBy };
   const missAfter = (position: number): Operation =>
     misses.find(({ invokedAt }) => invokedAt > position) ?? last;
   if (survival?.write.id === newer.id) return { ...notLost, context: [first, survival.reader] };

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import { budget } from '../../checker.ts';
+import { phase, type ScriptedOp, scripted } from '../../history/scripted-history.fixture.ts';
+import type { Json } from '../../json.ts';
+import { casRegister } from '../../objects/register/cas-register-model.ts';
+import { check } from '../check.ts';
+
+/** `n1 write 1`, `n2 read` of an absent key, `n1 cas [1,2]`, `n1 write 9 other` on another key, or `final`. */
+function eventsOf(call: string): ScriptedOp[] {
+  if (call === 'final') return [...phase('final')];
+  const [node = '', f = '', text, key = 'k'] = call.split(' ');
+  const value = text === undefined ? {} : { value: JSON.parse(text) as Json };
+  return [
+    { type: 'invoke', process: 0, node, f, key, ...(f !== 'read' && value) },
+    { type: 'ok', process: 0, node, f, key, ...value },
+  ];
+}
+
+const everywhere = (call: string): string => ['n1', 'n2', 'n3'].map((node) => `${node} ${call}`).join('; ');
+
+it.each([
+  [
+    'an early stale read hides no loss',
+    `n1 write 1; n1 write 2; n2 read 1; ${everywhere('read 2')}; ${everywhere('read 1')}`,
+    'lost-write',
+  ],
+  [
+    'a later delete hides no lost delete',
+    `n1 write 1; n1 delete; ${everywhere('read 1')}; n1 delete; ${everywhere('read')}`,
+    'lost-write',
+  ],
+  [
+    'a later delete hides no lost write',
+    `n1 delete; n1 write 1; ${everywhere('read')}; n1 delete; ${everywhere('read')}`,
+    'lost-write',
+  ],
+  [
+    'a follower that still has the write hides no cas that missed it',
+    'n1 write 1; n1 write 2; n1 cas [1,3]; n2 read 2; n2 read 3',
+    'lost-write',
+  ],
+  [
+    'a follower may lag after it has forwarded a cas',
+    'n1 write 1; n1 write 2; n2 cas [2,3]; n2 read 1',
+    'stale-read',
+  ],
+  [
+    'a follower may be behind the write as well as the delete',
+    'n1 write 1; n1 delete; n2 read; n2 read 1',
+    'stale-read',
+  ],
+  [
+    'restarted nodes may lag until the next write',
+    `n2 write 1; n1 write 2; n1 write 9 other; final; ${everywhere('read')}; n1 write 3; n1 read 9 other`,
+    'stale-read',
+  ],
+  [
+    'they may not lag after it',
+    `n1 write 1; n1 write 9 other; n1 write 2; final; n1 write 3 next; ${everywhere('read')}; n1 read 9 other`,
+    'lost-write',
+  ],
+])('%s', async (_, calls, shape) => {
+  const history = scripted(...calls.split('; ').flatMap(eventsOf));
+  const { counterexamples = [] } = await check(history, casRegister(), budget({}));
+  expect(counterexamples.map((each) => each.shape)).toEqual([shape]);
+});
