@@ -34,6 +34,12 @@ it('a known violation of a kv guarantee does not hide another kind of violation 
   expect(await kindsOf({ checker: 'kv' }, history, ['stale-read'])).toContain('lost-write');
 });
 
+it('a known stale read of a kv does not hide a lost write', async () => {
+  const old = get('x', { value: 1, version: 'a' });
+  const history = historyOf([...staleList, old, put('y', 3, { version: 'c' }), old]);
+  expect(await kindsOf({ checker: 'kv' }, history, ['stale-read'])).toEqual(['lost-write', 'stale-read']);
+});
+
 const answered = (process: number, f: string, value: number | number[]) => [
   invoke(process, f),
   ok(process, f, value),
@@ -56,6 +62,13 @@ it('a set is searched for an order behind a known duplicate', async () => {
   expect(await kindsOf(set, history, [])).toEqual(['appended-twice']);
   expect(await kindsOf(set, history, ['appended-twice'])).toEqual(['reads-disagree', 'appended-twice']);
   expect(await kindsOf(set, scripted(...duplicate), ['appended-twice'])).toEqual(['appended-twice']);
+});
+
+it('a known stale read of a set does not hide a lost element', async () => {
+  const reads = [[], [1], [], []].flatMap((elements) => answered(1, 'read', elements));
+  expect(await kindsOf(set, scripted(...done(0, 'add', 1), ...reads), ['stale-read'])).toContain(
+    'lost-element',
+  );
 });
 
 it('a queue is searched for an order behind a known duplicate', async () => {

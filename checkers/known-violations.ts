@@ -33,6 +33,18 @@ export function areExplained(violations: readonly Shaped[], known: readonly stri
   return violations.length > 0 && violations.every((violation) => isExplained(violation, known));
 }
 
+/**
+ * For a history in which nothing is hidden behind the `known` kinds. A stale read of a key with several deletes may match no
+ * pattern, and accepting the kind `other` for it would accept too much.
+ */
+export function withoutUnnamedStaleReads<Violation extends Shaped>(
+  violations: readonly Violation[],
+  known: readonly string[],
+): readonly Violation[] {
+  const hasStaleRead = known.includes('stale-read') && violations.some(({ shape }) => shape === 'stale-read');
+  return hasStaleRead ? violations.filter(({ shape }) => shape !== 'other') : violations;
+}
+
 export function isExplained({ shape }: Shaped, known: readonly string[]): boolean {
   return known.some((kind) => isSymptomOf(kind, shape));
 }

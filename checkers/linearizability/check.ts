@@ -4,7 +4,7 @@
 import type { Budget, CheckResult } from '../checker.ts';
 import { modelGuard, stuckModelText } from '../custom-model/model-guard.ts';
 import type { History } from '../history/history.ts';
-import { areExplained, withUnsearchedRest } from '../known-violations.ts';
+import { areExplained, withoutUnnamedStaleReads, withUnsearchedRest } from '../known-violations.ts';
 import type { Model } from '../model.ts';
 import { currentName } from '../released/algorithm-names.ts';
 import { algorithmNames } from './check-subhistory.ts';
@@ -73,11 +73,12 @@ export async function check<State>(
     : { counterexamples: [] };
   const hidden = areExplained(counterexamples, known)
     ? await (await import('./explain/behind-known.ts')).violationBehind(known, history, verdicts, budget)
-    : 'nothing';
+    : undefined;
+  const shown = hidden === 'nothing' ? withoutUnnamedStaleReads(counterexamples, known) : counterexamples;
   const summarized = summarize({
     ...checked,
     model: model.name,
-    counterexamples: typeof hidden === 'string' ? counterexamples : [hidden, ...counterexamples],
+    counterexamples: typeof hidden === 'object' ? [hidden, ...shown] : shown,
     ms: performance.now() - started,
     budget,
   });

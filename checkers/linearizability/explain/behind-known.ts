@@ -45,13 +45,11 @@ function searchKey<State>(
     if (decision.validity !== 'invalid') return decision.validity === 'valid' ? 'nothing' : 'undecided';
     const shrunk = shrink(rest, decision, budget);
     const found = explain({ history, model, key, all, size, shrunk });
-    const observers = shrunk.operations.filter((each) => isRead(each) || each.result?.mismatch === true);
-    if (!isExplained(found, observers.length > 0 ? known : withoutStaleKinds(known, found))) return found;
+    const reads = shrunk.operations.filter(isRead);
+    if (!isExplained(found, reads.length > 0 ? known : withoutStaleKinds(known, found))) return found;
     // An acknowledged write is forgotten last, since a later read may show that it is lost.
     const forgotten =
-      observers.some(({ id }) => id === shrunk.culprit.id) || observers.length === 0
-        ? [shrunk.culprit]
-        : observers;
+      reads.some(({ id }) => id === shrunk.culprit.id) || reads.length === 0 ? [shrunk.culprit] : reads;
     const operations = rest
       .operations()
       .flatMap((each) => (forgotten.some(({ id }) => id === each.id) ? withUnknownOutcome(each) : each));

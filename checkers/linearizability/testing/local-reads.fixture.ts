@@ -30,7 +30,7 @@ export class LocalReadStore {
     return History.of(this.#ops);
   }
 
-  beginPhase(name: string): void {
+  beginPhase(name: 'main' | 'final'): void {
     for (const op of phase(name)) this.#record(op);
   }
 
@@ -84,7 +84,7 @@ export class LocalReadStore {
       }
       const from = this.#stateOf(key).values.at(-1) ?? 0;
       const to = f === 'delete' ? undefined : ++this.#unique;
-      yield* this.#steps(call, f === 'cas' ? [from, to as number] : to, () => {
+      yield* this.#steps(call, f === 'cas' ? [from, to ?? null] : to, () => {
         const done = f === 'cas' ? this.#compareAndSet(key, from, to) : this.#store(key, to);
         return timeouts.includes(f) && this.#dice.below(20) === 0 ? { type: 'info' } : done;
       });

@@ -17,6 +17,7 @@ import { countKvWrites } from './count-writes.ts';
 import { type Decision, decide } from './decide.ts';
 import { countedKinds, countsOf, validSummary, whyInconclusive } from './kv-summary.ts';
 import { kvClause, operationAt } from './kv-text.ts';
+import { findLostWrite } from './lost-writes.ts';
 import { FormError } from './reading/members.ts';
 import { type Recording, readRecording } from './reading/read-kv-history.ts';
 import { weighAnswers } from './reading/weigh-answers.ts';
@@ -74,7 +75,12 @@ function checkRecording(
   if (decision.validity === 'invalid' && decision.violations.every(({ shape }) => known.includes(shape))) {
     const hidden = violationsBehind(known, recording, { decision, allow }, budget);
     if (hidden === 'undecided') return withUnsearchedRest(result, 'the search reached no decision');
-    const others = hidden.map((finding) => counterexampleOf(finding, recording));
+    const loss = known.includes('lost-write') ? undefined : findLostWrite(recording, budget);
+    const others = [
+      ...(loss ? [loss] : []),
+      ...hidden.map((finding) => counterexampleOf(finding, recording)),
+    ];
+    if (others.length === 0 && budget.giveUp(0) !== undefined) return withUnsearchedRest(result);
     const counterexamples = [...others, ...(result.counterexamples ?? [])];
     return { ...result, summary: others[0]?.sentence ?? result.summary, counterexamples };
   }

@@ -3,24 +3,28 @@
 import { describe, expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { linearizable } from '../../../checkers/linearizability/linearizable.ts';
 import { LocalReadStore } from '../../../checkers/linearizability/testing/local-reads.fixture.ts';
-import { builtInChecker } from '../../../checkers/registry.ts';
+import { casRegister } from '../../../checkers/objects/register/cas-register-model.ts';
 import { sampleSize } from '../../../checkers/sample-size.fixture.ts';
 import { signatureOf, violationsOf } from './attempt.ts';
-import { acceptanceOf, acceptedNames } from './expected-violations.ts';
+import { type Acceptance, acceptanceOf, acceptedNames } from './expected-violations.ts';
 
 const day = '2027-01-01';
 const seeds = Array.from({ length: sampleSize(4, 4, 40) }, (_, i) => i + 1);
+const recipeSeeds = Array.from({ length: sampleSize(15, 15, 100) }, (_, i) => i + 1);
 /** More keys than a check explains. */
 const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
 const allChanges = ['write', 'cas', 'delete'];
 /** The recipe in docs/raft.md. */
 const localReads = ['stale-read', 'reads-backwards', 'reads-disagree'];
 
-async function gate(history: History, accepted: readonly string[]) {
+type Outcome = Acceptance & { readonly signatures: readonly string[] };
+
+async function gate(history: History, accepted: readonly string[]): Promise<Outcome> {
   const entries = accepted.map((signature) => ({ signature, reason: 'known', until: day }));
   const options = { known: acceptedNames(entries, day), threads: 0 };
-  const checker = builtInChecker({ checker: 'linearizable', model: 'cas-register' }, options);
+  const checker = linearizable({ ...options, model: casRegister() });
   const result = await checker.check(history, budget({}));
   const violations = violationsOf(result);
   expect(result.checklist).toBeUndefined();
@@ -28,7 +32,7 @@ async function gate(history: History, accepted: readonly string[]) {
 }
 
 /** Accepts what each result suggests, until only a loss is left, or nothing. */
-async function acceptAllButLoss(history: History, accepted: readonly string[]) {
+async function acceptAllButLoss(history: History, accepted: readonly string[]): Promise<Outcome> {
   const outcome = await gate(history, accepted);
   const suggested = outcome.signatures.filter((each) => each !== 'lost-write' && !accepted.includes(each));
   return suggested.length === 0 ? outcome : acceptAllButLoss(history, [...accepted, ...suggested]);
@@ -78,12 +82,11 @@ describe.each(['run', 'file'])('in a %s', (source) => {
     return store.history();
   }
 
-  it("the guide's recipe accepts local reads", async () => {
-    for (const seed of seeds) {
-      const { isAccepted, signatures } = await gate(
-        historyOf(seed, allChanges, () => {}),
-        localReads,
-      );
+  it.each([1, 200])("the guide's recipe accepts local reads at %i times the speed", async (speed) => {
+    for (const seed of recipeSeeds) {
+      const history = historyOf(seed, allChanges, () => {});
+      const time = history.raw.columns.time.map((each) => each / speed);
+      const { isAccepted, signatures } = await gate(history.withColumns({ time }), localReads);
       expect(signatures, `seed ${seed}`).toContain('stale-read');
       expect(isAccepted, `seed ${seed}: ${signatures.join()}`).toBe(true);
     }
