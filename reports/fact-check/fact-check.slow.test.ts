@@ -59,7 +59,7 @@ describe('the fact check notices', () => {
   it.each<[string, string, (text: string) => string]>([
     [
       'a wrong witness',
-      'register',
+      'register with deletes',
       (text) =>
         text.replace(/((?:took effect|not lost): operation )(\d+)/, (_, before: string) => `${before}1`),
     ],

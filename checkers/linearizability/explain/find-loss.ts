@@ -14,6 +14,8 @@ export function findLoss<State>(
   input: Omit<ExplanationInput<State>, 'shrunk'>,
   budget: Budget,
 ): Shrunk | undefined {
+  // An object with its own explanations, such as a lock, has no lost writes.
+  if (input.model.type?.explain !== undefined) return undefined;
   const lastMisses = new Map(missedWrites(input.model, input.all).map(({ newer, read }) => [newer, read]));
   const tried = [...lastMisses]
     .sort(([, a], [, b]) => b.id - a.id)

@@ -93,7 +93,7 @@ it('opens a run with deletes and large values', async () => {
 
 it('knows the HTTP statuses, the added warm-up and the misspelled field of a run', async () => {
   const { reason, excused } = await verdictOf(join(import.meta.dirname, 'testdata/ignored-status-run'));
-  expect(reason).toMatch(/^the adapter may have ignored an error: .* HTTP 503; lost write on key k1000014/);
+  expect(reason).toMatch(/^the adapter may have ignored an error: .* HTTP 503; lost write on key k1:/);
   expect(excused?.map(({ excuse }) => excuse)).toContain('misspelled-field');
 });
 
