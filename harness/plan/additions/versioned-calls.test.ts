@@ -16,8 +16,8 @@ import { testVersions } from './table.ts';
 
 const markOf = ({ ext }: Op) => ext?.[addedField] as string | undefined;
 
-function callsOf(fields: object, faultline: TestConfig['faultline']): string {
-  const plan = planWith(fields, { faultline, timeLimitMs: 14_400, warmUpMs: 3_000, rate: 10 });
+function callsOf(fields: object, config: Partial<TestConfig> = {}): string {
+  const plan = planWith(fields, { ...config, timeLimitMs: 14_400, warmUpMs: 3_000, rate: 10 });
   const calls = invocations(historyUnder(plan).ops).map(
     (op) => `${lines([op]).join()} ${markOf(op) ?? 'own'}`,
   );
@@ -28,13 +28,15 @@ const savedCalls = (name: string) => readFileSync(`${import.meta.dirname}/testda
 
 it.each(testVersions)('a test that was written for %s makes the calls that it always has', (version) => {
   // Without `delete`, the pin 0.10 adds nothing.
-  expect(callsOf({}, version)).toBe(savedCalls(`calls-${version === '0.10' ? '0.8' : version}`));
+  expect(callsOf({}, { faultline: version })).toBe(
+    savedCalls(`calls-${version === '0.10' ? '0.8' : version}`),
+  );
 });
 
 it.each(pinnedVersions)(
   'a test with deletes that is pinned to %s makes the calls that it always has',
   (pin) => {
-    expect(callsOf({ faultline: pin, delete: () => {} }, undefined)).toBe(savedCalls(`deletes-${pin}`));
+    expect(callsOf({ faultline: pin, delete: () => {} })).toBe(savedCalls(`deletes-${pin}`));
   },
 );
 

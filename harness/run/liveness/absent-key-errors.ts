@@ -1,4 +1,4 @@
-// Finds the errors with which an adapter says that a key is absent, as when it throws for HTTP 404. They say nothing about the node. Pure.
+// Finds the errors with which an adapter says that a key is absent, as when it throws for HTTP 404. They say nothing about the node.
 
 import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';

@@ -58,7 +58,9 @@ describe.each<[string, Transport]>([
   ])('is read as with zeros if %s writes them', (_, encode) => {
     const { sent, findings } = read(correct.map(encode));
     expect(findings).toMatchObject({ messages: 10, unread: 0, unreadKinds: [], breaches: [] });
-    expect(sent).toEqual(read(correct.map(withZeros)).sent);
+    // A snapshot's hash depends on its encoding.
+    const withoutHash = (each: object) => ({ ...each, content: undefined });
+    expect(sent.map(withoutHash)).toEqual(read(correct.map(withZeros)).sent.map(withoutHash));
   });
 
   test('shows a vote for an older log, with and without zeros', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { countDeletes } from '../../../../../checkers/objects/register/deleted-keys.ts';
 import { runTrial } from './run-trial.ts';
-import { drawTrial } from './trial.ts';
+import { drawTrial, type Trial } from './trial.ts';
 
 const trials = Array.from({ length: 100 }, (_, seed) => drawTrial(seed));
 
@@ -11,7 +11,7 @@ test.each([false, true])(
     const trial = trials.find(
       ({ hasDeletes, repeating }) => hasDeletes && (repeating !== undefined) === hasSessions,
     );
-    const { findings, run } = await runTrial({ ...trial, nemesis: [], events: [] });
+    const { findings, run } = await runTrial({ ...(trial as Trial), nemesis: [], events: [] });
     expect(findings).toEqual([]);
     expect(countDeletes(run.history).read).toBeGreaterThan(0);
   },
