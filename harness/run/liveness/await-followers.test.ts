@@ -50,6 +50,7 @@ async function waitFor(
       refresh,
       retryLoopOf: () => undefined,
       lastSignOf: () => -Infinity,
+      bulkDataTo: () => undefined,
       isGone: () => false,
       ...more,
     },
@@ -97,7 +98,7 @@ it('gives a node whose leader is in a loop one final timeout', async () => {
 
 it.each([
   ['before the heal', 8, 42],
-  ['during the wait', 20, 49],
+  ['during the wait', 20, 612],
 ])('leaves a node unchecked whose status loses its index %s', async (_, until, end) => {
   const { seconds, ...atEnd } = await waitFor((time) => (time < until ? frozen(time) : undefined));
   expect(atEnd).toEqual({ lagging: [], unchecked: [{ node: 'n2', source: 'status' }] });
@@ -149,8 +150,8 @@ it.each([9, 13])('keeps a node that was behind when the tap overflowed after %i 
 
 it.each([
   ['never', -Infinity, 42],
-  ['early in the wait', 20, 50],
-  ['later in the wait', 112, 212],
+  ['early in the wait', 20, 612],
+  ['late in the wait', 512, 1012],
 ])('stops waiting for a silent node that was sent its backlog %s', async (_, signAt, seconds) => {
   const more = { ...recorded(13, 6), systemCalls: () => 0, lastSignOf: () => signAt * 1e9 };
   expect(await waitFor(frozen, more)).toEqual({
@@ -158,6 +159,21 @@ it.each([
     unchecked: [{ node: 'n2', source: 'messages' }],
     seconds,
   });
+});
+
+it.each([
+  [20, 50],
+  [112, 212],
+])('soon stops waiting for a silent node that is sent bulk data until %i s', async (until, seconds) => {
+  const bulkDataTo = () => ({ bytes: 1e6, lastSentAt: until * 1e9 });
+  const atEnd = await waitFor(frozen, { ...recorded(13, 6), systemCalls: () => 0, bulkDataTo });
+  expect(atEnd).toEqual({ lagging: [], unchecked: [{ node: 'n2', source: 'messages' }], seconds });
+});
+
+it('gives a node that is sent gigabytes the full wait, and no more', async () => {
+  const bulkDataTo = () => ({ bytes: 3e9, lastSentAt: 600e9 });
+  const { lagging } = await waitFor(frozen, { systemCalls: () => 0, bulkDataTo });
+  expect(lagging).toMatchObject([{ node: 'n2', waitedMs: 600_000, sentBytes: 3e9 }]);
 });
 
 it('neither passes nor convicts a silent node that is sent its backlog to the end', async () => {

@@ -2,6 +2,7 @@
 
 import { timedOutFinalPhase } from '../../../checkers/faults/final-timeout.ts';
 import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
+import type { BulkData } from '../raft/bulk-transfers.ts';
 import type { LaggingFollower, UncheckedFollower } from '../verdict/recorded-facts.ts';
 import type { Timeline } from '../verdict/timeline.ts';
 import {
@@ -19,6 +20,9 @@ import type { RetryLoop } from './retry-loops.ts';
 const minPauseMs = 200;
 /** A pause, as a share of the wait so far. */
 const pauseShare = 1 / 5;
+
+/** Simulating the transfer of this much data costs about as much as a system call. */
+const bytesPerSystemCall = 4096;
 
 const silence = 'it no longer showed its position';
 
@@ -42,8 +46,9 @@ export interface Followers {
   readonly systemCalls?: (() => number) | undefined;
   readonly positions: () => SeenPositions;
   readonly retryLoopOf: (node: string, since: number) => RetryLoop | undefined;
-  /** When the traffic last implied that the node is behind. */
+  /** When a message last implied that the node is behind. */
   readonly lastSignOf: (lag: Lag) => number;
+  readonly bulkDataTo: (node: string, since: number) => BulkData | undefined;
   /** Asks the nodes for their positions. */
   readonly refresh: () => Promise<void>;
   /** Whether waiting for the node is pointless, because it is down or need not come back. */
@@ -63,7 +68,7 @@ interface Waited {
 
 interface Wait extends Followers, FaultTimes {
   readonly finalAt: number;
-  readonly waitMs: () => number;
+  readonly maxWaitMs: (sentBytes: number) => number;
 }
 
 /** The wait counts from the final phase or from a node's last advance, as a replica's does. Returns no node if it is interrupted. */
@@ -77,7 +82,7 @@ export async function awaitFollowers(followers: Followers, signal: AbortSignal):
     warmUpEndsAt: Math.min(timeline.timeOf('main'), healedAt),
     healedAt,
     finalAt: Math.min(timeline.timeOf('final'), startedAt),
-    waitMs: waitOf(followers),
+    maxWaitMs: maxWaitOf(followers),
   };
   while (!signal.aborted) {
     const open = openNodes(followers.positions(), wait).filter(({ fact }) => !isGone(fact.node));
@@ -107,7 +112,7 @@ function openNodes(seen: SeenPositions, wait: Wait): readonly Waited[] {
   return [...lags.flatMap((lag) => weighLag(lag, seen, wait)), ...weighUnshown(unshown, seen, wait)];
 }
 
-/** A node gets the full wait only while something shows that it is behind, and its leader is not in a loop. */
+/** A node gets the full wait if it has shown a lag since the heal, and its leader is not in a loop. */
 function weighLag(lag: Lag, seen: SeenPositions, wait: Wait): readonly Waited[] {
   const { node, index, owed, advancedAt, seenAt } = lag;
   const { cutOffReason, isCutOffByLoop } = seen;
@@ -115,16 +120,19 @@ function weighLag(lag: Lag, seen: SeenPositions, wait: Wait): readonly Waited[] 
   const since = Math.max(wait.finalAt, advancedAt);
   const msUntil = (time: number): number => Math.max(0, Math.floor((time - since) / nanosPerMs));
   const waitedMs = msUntil(wait.clock.now());
-  const shownMs = msUntil(Math.max(seenAt, wait.lastSignOf(lag)));
-  const fact = { node, index, owed, waitedMs };
-  // A leader may back off, so a sign holds for as long as it took to come.
-  const signExpiresMs = shownMs + Math.max(finalTimeoutMs, shownMs);
+  const signAt = Math.max(seenAt, wait.lastSignOf(lag));
+  const { bytes = 0, lastSentAt = -Infinity } = wait.bulkDataTo(node, since) ?? {};
+  const shownMs = msUntil(Math.max(signAt, lastSentAt));
+  const fact = { node, index, owed, waitedMs, ...(bytes > 0 && { sentBytes: bytes }) };
   if (cutOffReason === undefined) {
-    if (waitedMs >= signExpiresMs) return asUnchecked([node], seen, 0);
+    // Bulk data alone may be the snapshot with which the node has caught up. A later sign adds as much time as it took to come.
+    const minMs = signAt >= wait.healedAt ? fullWaitMs(wait) : finalTimeoutMs;
+    const signsExpireMs = Math.max(minMs, shownMs + Math.max(finalTimeoutMs, shownMs));
+    if (waitedMs >= signsExpireMs) return asUnchecked([node], seen, 0);
     // A correct leader may retry for a while too.
     const loop = waitedMs >= finalTimeoutMs ? wait.retryLoopOf(node, since) : undefined;
     if (loop !== undefined) return [{ fact: { ...fact, ...loop }, leftMs: 0 }];
-    const leftMs = Math.min(wait.waitMs(), signExpiresMs) - waitedMs;
+    const leftMs = Math.min(wait.maxWaitMs(bytes), signsExpireMs) - waitedMs;
     if (leftMs > 0 || msUntil(seenAt) >= waitedMs / 2) return [{ fact, leftMs }];
   }
   if (isCutOffByLoop || shownMs >= Math.max(finalTimeoutMs, waitedMs / 2))
@@ -153,15 +161,20 @@ function asUnchecked(nodes: readonly string[], seen: SeenPositions, leftMs: numb
   }));
 }
 
-/** Returns a function that gives the length of the wait, which shrinks once the wait is no longer cheap. */
-function waitOf({ timeline, finalTimeoutMs, hasVirtualTime, systemCalls }: Followers): () => number {
-  const waitMs = finalTimeoutMs * repairFactors[hasVirtualTime ? 'virtual' : 'real'];
+function fullWaitMs({ finalTimeoutMs, hasVirtualTime }: Followers): number {
+  return finalTimeoutMs * repairFactors[hasVirtualTime ? 'virtual' : 'real'];
+}
+
+/** Returns a function that gives the length of the wait, which shrinks to the full wait once it is no longer cheap. */
+function maxWaitOf(followers: Followers): Wait['maxWaitMs'] {
+  const { timeline, systemCalls } = followers;
+  const waitMs = fullWaitMs(followers);
   // Final reads that timed out have already had the extension.
   if (systemCalls === undefined || timedOutFinalPhase(timeline.history) !== undefined) return () => waitMs;
   let callsAtStart: number | undefined;
-  return () => {
+  return (sentBytes) => {
     const calls = systemCalls();
     callsAtStart ??= calls;
-    return extendedWaitMs(waitMs, calls - callsAtStart);
+    return extendedWaitMs(waitMs, calls - callsAtStart + sentBytes / bytesPerSystemCall);
   };
 }

@@ -69,11 +69,8 @@ export async function recordFollowers(
       systemCalls: plan.environment.systemCalls,
       positions,
       retryLoopOf: (node, since) => findRetryLoop(recording()?.events ?? [], node, since, finalTimeoutMs),
-      lastSignOf: (lag) =>
-        Math.max(
-          lastSignOfLag(recording()?.events ?? [], lag),
-          declaresRaft === true ? raft.lastBulkTransferTo(lag.node) : -Infinity,
-        ),
+      lastSignOf: (lag) => lastSignOfLag(recording()?.events ?? [], lag),
+      bulkDataTo: (node, since) => (declaresRaft === true ? raft.bulkDataTo(node, since) : undefined),
       refresh: async () => sampler?.sampleAgain(),
       isGone: (node) => !isBack(node) || lifecycle.isGone(node),
     },

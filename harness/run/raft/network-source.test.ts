@@ -150,11 +150,12 @@ test('a snapshot has the same hash only if it is sent again', () => {
   expect(hashOf({ done: false })).toBeUndefined();
 });
 
-test('unreadable bytes are a bulk transfer once they reach a megabyte in a second', () => {
-  const half = talk(0, [caller('\xff'.repeat(500_000))]);
-  const lastTimeTo = (node: string, ...traffic: object[]) =>
-    record(...open(0), ...traffic).source.bulkTransfers.lastTimeTo(node);
-  expect(lastTimeTo('n2', ...half)).toBe(-Infinity);
-  expect(lastTimeTo('n2', ...half, ...half)).toBe(4);
-  expect(lastTimeTo('n1', ...half, ...half)).toBe(-Infinity);
+test('unreadable bytes are bulk data once they reach 100 kB in a second', () => {
+  const half = talk(0, [caller('\xff'.repeat(50_000))]);
+  const dataTo = (node: string, ...traffic: object[]) =>
+    record(...open(0), ...traffic).source.bulkTransfers.to(node, 0);
+  const none = { bytes: 0, lastSentAt: -Infinity };
+  expect(dataTo('n2', ...half)).toEqual(none);
+  expect(dataTo('n2', ...half, ...half)).toEqual({ bytes: 100_000, lastSentAt: 4 });
+  expect(dataTo('n1', ...half, ...half)).toEqual(none);
 });

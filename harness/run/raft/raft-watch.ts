@@ -10,6 +10,7 @@ import type { TrafficTap } from '../../core/traffic-tap.ts';
 import type { TestPlan } from '../test-plan.ts';
 import type { Project } from '../traffic/protocol.ts';
 import type { RecordedFacts } from '../verdict/recorded-facts.ts';
+import type { BulkData } from './bulk-transfers.ts';
 import { FileSource } from './file-source.ts';
 import type { MessageSource } from './message-source.ts';
 import { NetworkSource } from './network-source.ts';
@@ -144,9 +145,11 @@ export class RaftWatch {
     return this.#files?.hasMessages || this.#tap?.isImmediate ? this.recording() : undefined;
   }
 
-  /** When the node was last sent bulk data, on the history's clock; `-Infinity` if it never was. */
-  lastBulkTransferTo(node: NodeName): number {
-    return (this.#network?.bulkTransfers.lastTimeTo(node) ?? -Infinity) - (this.#origin ?? 0);
+  /** Times are on the history's clock. Undefined if the network is not watched. */
+  bulkDataTo(node: NodeName, since: number): BulkData | undefined {
+    const origin = this.#origin ?? 0;
+    const data = this.#network?.bulkTransfers.to(node, since + origin);
+    return data && { bytes: data.bytes, lastSentAt: data.lastSentAt - origin };
   }
 
   /** How many events have been read. */

@@ -49,7 +49,7 @@ export interface LaggingFollower {
   /** The repeated messages, if a loop with its leader ended the wait. */
   readonly snapshots?: number;
   readonly refusals?: number;
-  /** Only in runs of 0.9.0, whose wait also ended after this much traffic. */
+  /** The bulk data that it was sent meanwhile. */
   readonly sentBytes?: number;
   /** Why it may have caught up without being seen to, as a clause. */
   readonly unseen?: string;
