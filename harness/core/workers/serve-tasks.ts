@@ -1,6 +1,7 @@
 // The worker's side of a worker pool.
 
 import { getHeapStatistics } from 'node:v8';
+import { isDiskFull } from '../full-disk.ts';
 import { exitWith, guardProcess } from '../process/exit-guard.ts';
 import type { FromWorker, Reply, ToWorker } from './worker-messages.ts';
 
@@ -33,6 +34,7 @@ export function serveTasks<Result>(
       (error: unknown): Reply<Result> => ({
         worker: 'threw',
         stack: error instanceof Error ? (error.stack ?? error.message) : String(error),
+        errno: isDiskFull(error) ? { code: error.code, path: error.path } : {},
       }),
     );
     process.channel?.ref();

@@ -14,4 +14,7 @@ export type FromWorker<Result> =
 
 export type Reply<Result> =
   | { readonly worker: 'done'; readonly result: Result; readonly isLast: boolean }
-  | { readonly worker: 'threw'; readonly stack: string };
+  | { readonly worker: 'threw'; readonly stack: string; readonly errno: SystemError };
+
+/** What tells a failed system call, as on a full disk, from a bug. */
+type SystemError = Pick<NodeJS.ErrnoException, 'code' | 'path'>;

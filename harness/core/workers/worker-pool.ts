@@ -128,8 +128,8 @@ class Worker<Task, Result> {
         if (this.#child.killed) this.#child.kill('SIGKILL');
       } else await this.exited;
       if (outcome.worker === 'done') return { result: outcome.result };
-      const { stack } = outcome;
-      throw Object.assign(new Error(stack.split('\n')[0]), { stack });
+      const { stack, errno } = outcome;
+      throw Object.assign(new Error(stack.split('\n')[0]), errno, { stack });
     } finally {
       signal?.removeEventListener('abort', stop);
       this.#current = undefined;
