@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { budget } from '../checkers/checker.ts';
 import { History } from '../checkers/history/history.ts';
-import type { Op, Outcome } from '../checkers/history/operation.ts';
+import type { Op, Operation, Outcome } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
 import { check } from '../checkers/linearizability/check.ts';
 import { casRegister, strictCasRegister } from '../checkers/objects/register/cas-register-model.ts';
@@ -69,6 +69,14 @@ describe('mixed deletes', () => {
     const ops = run(store(), mixed);
     expect(deleteShare(changesOf(ops, /^k\d{1,3}$/))).toBeCloseTo(1 / 8, 1);
     expect(deleteShare(changesOf(ops, /^long/))).toBe(0);
+  });
+
+  it.each([2, 3, 12])('overlap other changes on a single node with %i clients', (concurrency) => {
+    const operations = [...History.of(run(store(), { ...mixed, nodes: 1, concurrency })).operations()];
+    const overlaps = (a: Operation, b: Operation) =>
+      a.call.key === b.call.key && a.invokedAt < b.completedAt && b.invokedAt < a.completedAt;
+    const callsOf = (f: string) => operations.filter(({ call }) => call.f === f);
+    expect(callsOf('delete').some((one) => callsOf('cas').some((other) => overlaps(one, other)))).toBe(true);
   });
 
   it('are left out where reads may be stale', () => {

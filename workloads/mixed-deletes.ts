@@ -8,6 +8,9 @@ import { marked } from '../harness/run/generator/marks.ts';
 /** Rare enough that most calls find a value, and frequent enough that two deletes meet. */
 const deleteShare = 1 / 8;
 
+/** A delete can overlap another change only if two clients change its key, also on a single node. */
+export const minWritersPerKey = 2;
+
 /** Deletes make more compare-and-sets fail, so that a short warm-up or recovery could have no successful one. It waits this long for one. */
 export const casSuccessTimeoutMs = 10_000;
 

@@ -15,7 +15,7 @@ import { reserve } from '../harness/run/generator/threads.ts';
 import { withDeletedKeys } from './deleted-keys.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { readsOnEachNode } from './final-reads.ts';
-import { casSuccessTimeoutMs, withMixedDeletes } from './mixed-deletes.ts';
+import { casSuccessTimeoutMs, minWritersPerKey, withMixedDeletes } from './mixed-deletes.ts';
 import { readingDeletedKeys } from './read-deleted-keys.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
@@ -44,11 +44,20 @@ const LONG_LIVED: Bounds = { ops: 5000, processes: 100, values: 'unique' };
 const read = { f: 'read' };
 const reads = repeat(read);
 
+/** Two threads per node on each key, as in Jepsen, or all threads if they do not divide into such groups. */
+function divideThreads({ nodes, concurrency }: WorkloadSize, minWriters: number) {
+  const groupSize = 2 * Math.max(nodes, minWriters);
+  const threadsPerKey = concurrency % groupSize === 0 ? groupSize : concurrency;
+  const readers = Math.min(nodes, Math.floor(threadsPerKey / 2), Math.max(0, threadsPerKey - minWriters));
+  return { threadsPerKey, readers };
+}
+
 export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const { nodes, concurrency, opsPerKey, stream, calls } = size;
-  // Two threads per node on each key, as in Jepsen, or all threads if they do not divide into such groups.
-  const threadsPerKey = concurrency % (2 * nodes) === 0 ? 2 * nodes : concurrency;
-  const readers = Math.min(nodes, Math.floor(threadsPerKey / 2));
+  // Otherwise a stale read is a violation, whatever later reads return.
+  const mayLag = size.allowsStale === true || size.isEventual === true;
+  const hasMixedDeletes = !mayLag && size.hasMixedDeletes === true;
+  const { threadsPerKey, readers } = divideThreads(size, hasMixedDeletes ? minWritersPerKey : 1);
   const hasCas = calls?.includes('cas') ?? true;
   /** Each key until it is replaced: readers on the first threads, writers on the others. */
   const onKeys = (name: string, keys: (n: number) => string, bounds: Bounds) =>
@@ -57,8 +66,8 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
       threadsPerKey,
       stream: stream.fork(name),
       plan(_key, own) {
-        const { ops, processes, values, hasMixedDeletes } = bounds;
-        const deletes = hasMixedDeletes === true ? [withMixedDeletes(own.fork('deletes'))] : [];
+        const { ops, processes, values } = bounds;
+        const deletes = bounds.hasMixedDeletes === true ? [withMixedDeletes(own.fork('deletes'))] : [];
         const writes = pipe(registerWrites(values, own.fork('writes'), hasCas), ...deletes);
         const plan =
           readers === 0 ? mix(own.fork('mix'), reads, writes) : reserve([[readers, reads]], writes);
@@ -67,13 +76,11 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
         return pipe(plan, limit(max), processLimit(processes));
       },
     });
-  // Otherwise a stale read is a violation, whatever later reads return.
-  const mayLag = size.allowsStale === true || size.isEventual === true;
   const rotating: Bounds = {
     ops: opsPerKey,
     processes: PROCESSES_PER_KEY,
     values: size.values,
-    hasMixedDeletes: !mayLag && size.hasMixedDeletes === true,
+    hasMixedDeletes,
   };
   const longLived = LONG_LIVED_KEYS.map((key) =>
     onKeys(key, (n) => (n === 0 ? key : `${key}-${n + 1}`), LONG_LIVED),
@@ -125,6 +132,6 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],
     progressCalls: ['write', 'cas'],
-    ...(rotating.hasMixedDeletes === true && { firstSuccessTimeoutMs: casSuccessTimeoutMs }),
+    ...(hasMixedDeletes && { firstSuccessTimeoutMs: casSuccessTimeoutMs }),
   };
 }
