@@ -40,6 +40,8 @@ it.each<[string, readonly string[], readonly string[]]>([
   ['a key whose write may yet take effect', ['write: busy', 'delete', 'cas: gone'], []],
   ['an adapter that has answered for an absent key', ['delete', 'delete: gone'], []],
   ['an error that writes get too', ['delete: no leader', 'write: no leader'], []],
+  ['an error that a key with a value gets too', ['cas: dead', 'write', 'cas: dead'], []],
+  ['a delete that fails on any key', ['write', 'delete: dead', 'delete', 'delete: dead'], []],
   ['a timeout', ['delete: timed out'], []],
 ])('the errors for %s', (_, steps, expected) => {
   expect(findAbsentKeyErrors(historyOf(...steps), plan).map(({ f }) => f)).toEqual(expected);

@@ -13,52 +13,67 @@ export interface AbsentKeyError {
   readonly count: number;
 }
 
-/** An error counts if that kind of call was never answered on an absent key, and no write got it, as writes do from a node in trouble. */
+/**
+ * An error counts if that kind of call was never answered on an absent key. A node in trouble gives its errors to other calls too,
+ * so no write may have got it, and no call whose key had a value.
+ */
 export function findAbsentKeyErrors(history: History, plan: PlannedAdditions): readonly AbsentKeyError[] {
   if (!adds(plan, 'mixed-deletes')) return [];
-  const { onAbsentKeys, failedWrites } = sortCalls(history);
-  const ofWrites = new Set(failedWrites.map(errorKind));
+  const changes = completedChanges(history);
+  const unrelated = changes.filter(({ op, key }) => !isAnswer(op) && (op.f === 'write' || key === 'present'));
+  const otherKinds = new Set(unrelated.map(({ op }) => errorKind(op)));
+  const onAbsentKeys = changes
+    .filter(({ op, key }) => op.f !== 'write' && key === 'absent')
+    .map(({ op }) => op);
   return [...groupBy(onAbsentKeys, ({ f }) => f)].flatMap(([f, calls]) => {
     if (calls.some(isAnswer)) return [];
     return [...groupBy(calls.filter(isReply), errorKind)]
-      .filter(([kind]) => !ofWrites.has(kind))
+      .filter(([kind]) => !otherKinds.has(kind))
       .map(([kind, own]) => ({ f, kind, example: errorOf(own[0] as Op), count: own.length }));
   });
 }
 
-/** The members other than `openWrites` are indexes in the history. */
-interface KeyState {
-  /** Writes that may yet take effect. A `cas` cannot create a key. */
-  openWrites: number;
-  lastWriteEnd: number;
-  /** The start and the end of the last acknowledged delete. */
-  deleteStart: number;
-  deleteEnd: number;
+interface Change {
+  readonly op: Op;
+  /** What the other calls have left the key as, throughout this one. Undefined if that is not certain. */
+  readonly key: 'absent' | 'present' | undefined;
 }
 
-/** `onAbsentKeys` are the completions of `cas` and `delete` whose key was absent all the time. */
-function sortCalls(history: History): { readonly onAbsentKeys: Op[]; readonly failedWrites: Op[] } {
-  const [onAbsentKeys, failedWrites]: [Op[], Op[]] = [[], []];
-  const keys = new Map<string | undefined, KeyState>();
+/** The writes of one key, or its deletes. A `cas` neither creates nor removes a key. */
+interface Calls {
+  /** How many may yet take effect. */
+  open: number;
+  /** The indexes of the one that was acknowledged last. */
+  start: number;
+  end: number;
+}
+
+function completedChanges(history: History): readonly Change[] {
+  const changes: Change[] = [];
+  const keys = new Map<string | undefined, { readonly write: Calls; readonly delete: Calls }>();
   for (let index = 0; index < history.length; index++) {
     const [type, f, key] = [history.type(index), history.f(index), history.key(index)];
     if (history.isNemesis(index) || f === 'read') continue;
-    const state = keys.get(key) ?? { openWrites: 0, lastWriteEnd: -1, deleteStart: -1, deleteEnd: -1 };
-    keys.set(key, state);
-    if (f === 'write') {
-      if (type === 'invoke') state.openWrites++;
-      else if (type !== 'info') state.openWrites--;
-      if (type === 'ok') state.lastWriteEnd = index;
-      else if (type !== 'invoke') failedWrites.push(history.op(index));
-    } else if (type !== 'invoke') {
-      const start = history.partner(index);
-      const isAbsent = state.openWrites === 0 && state.lastWriteEnd <= state.deleteStart;
-      if (isAbsent && state.deleteEnd < start) onAbsentKeys.push(history.op(index));
-      if (f === 'delete' && type === 'ok' && !isAbsent) {
-        state.deleteStart = start;
-        state.deleteEnd = index;
-      }
-    }
+    // At first, it is as if a delete had come last.
+    const calls = keys.get(key) ?? {
+      write: { open: 0, start: -2, end: -2 },
+      delete: { open: 0, start: -1, end: -1 },
+    };
+    keys.set(key, calls);
+    const own = f === 'write' || f === 'delete' ? calls[f] : { open: 0, start: 0, end: 0 };
+    own.open += type === 'invoke' ? 1 : -1;
+    if (type === 'invoke') continue;
+    const start = history.partner(index);
+    const decides = (last: Calls, others: Calls): boolean =>
+      others.open === 0 && others.end < last.start && last.end < start;
+    const state = decides(calls.delete, calls.write)
+      ? 'absent'
+      : decides(calls.write, calls.delete)
+        ? 'present'
+        : undefined;
+    changes.push({ op: history.op(index), key: state });
+    if (type === 'info') own.open++;
+    else if (type === 'ok') Object.assign(own, { start, end: index });
   }
-  return { onAbsentKeys, failedWrites };
+  return changes;
 }

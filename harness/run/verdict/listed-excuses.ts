@@ -272,7 +272,7 @@ export const absentKeyError = {
   level: 'warning',
   effect: 'valid',
   text: {
-    what: 'An error that a `cas` or a `delete` gets whenever its key is absent, and that no write gets',
+    what: 'An error that a `cas` or a `delete` gets whenever its key is absent, and that no other change gets',
     nodes: 'Every node',
     howLong: 'The whole run',
     why: 'The adapter passes on the store’s answer as an error.',
