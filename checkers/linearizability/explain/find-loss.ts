@@ -1,6 +1,9 @@
 // Looks for a lost write anywhere on a key. Its first violation may be a harmless stale read.
 
 import type { Budget } from '../../checker.ts';
+import type { Operation } from '../../history/operation.ts';
+import type { Model } from '../../model.ts';
+import { stateKeys } from '../shrink/direct-contradiction.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import type { ExplanationInput } from './explanation.ts';
 import { missedWrites, proofOfMiss } from './oldest-read.ts';
@@ -22,8 +25,15 @@ export function findLoss<State>(
     .slice(0, Math.ceil(MAX_OPERATIONS / input.all.length));
   for (const [newer, read] of tried) {
     if (budget.giveUp(0) !== undefined) break;
+    if (isDoubleCas(input.model, newer, read)) continue;
     const shrunk = proofOfMiss(newer, read);
     if (fateOf({ ...input, shrunk }, newer).isLost === true) return shrunk;
   }
   return undefined;
+}
+
+/** Two successful cas from one value have a name of their own. */
+function isDoubleCas<State>(model: Model<State>, newer: Operation, read: Operation): boolean {
+  const [first, second] = [stateKeys(model, newer), stateKeys(model, read)];
+  return second.leaves !== undefined && first.needs === second.needs;
 }

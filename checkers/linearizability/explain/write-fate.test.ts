@@ -40,6 +40,11 @@ it.each([
     'lost-write',
   ],
   [
+    'two cas from one value keep their name',
+    'n1 write 1; n1 cas [1,2]; n1 cas [1,3]; n1 read 3',
+    'double-cas',
+  ],
+  [
     'a follower may lag after it has forwarded a cas',
     'n1 write 1; n1 write 2; n2 cas [2,3]; n2 read 1',
     'stale-read',

@@ -110,7 +110,11 @@ function fateGiven<State>(
   const laterSighting = sightings.find((one) => isBefore(culprit, one));
   if (laterSighting !== undefined && !outlives(input, culprit, sightings))
     return { ...notLost, context: [laterSighting] };
-  if (misses.some((one) => isCas(input, one))) return { isLost: true, foundBy: misses };
+  if (misses.some((one) => isCas(input, one))) {
+    // Reads before the last sighting were only stale.
+    const later = new Set(notBefore(misses, sightings.at(-1)));
+    return { isLost: true, foundBy: misses.filter((one) => isCas(input, one) || later.has(one)) };
+  }
   // Only an observation after a stale one can show that a newer value survived.
   const survival = survivals.findLast(({ reader }) => isBefore(first, reader));
   const lasting = notBefore(misses, survival?.reader);
