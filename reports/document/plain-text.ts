@@ -142,7 +142,7 @@ function statusLines(rows: readonly StatusRow[]): readonly string[] {
     evidence?.unit.includes('operations') ? evidence.count : name,
   );
   const held = [...groups.values()].map(
-    (group) => `${marks.good} ${group.map(({ name }) => name).join('; ')}: ${group[0]?.detail}`,
+    (group) => `${marks.good} ${[...new Set(group.map(({ name }) => name))].join('; ')}: ${group[0]?.detail}`,
   );
   return [...failed.map(lineOf), ...held, ...others.map(lineOf)];
 }

@@ -84,7 +84,7 @@ export function acceptanceOf(
   const missing = found.filter((each) => !current.some((entry) => accepts(entry, each)));
   if (missing.length === 0) {
     const used = current.filter((entry) => found.some((each) => accepts(entry, each)));
-    return { isAccepted: true, note: used.map(acceptanceNote).join('; ') };
+    return { isAccepted: true, note: [...new Set(used.map(acceptanceNote))].join('; ') };
   }
   const past = known.find((entry) => day > entry.until && missing.some((each) => accepts(entry, each)));
   if (past !== undefined)
