@@ -4,7 +4,10 @@ import { statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 
-export function isDiskFull(error: unknown): error is NodeJS.ErrnoException {
+/** The error of a copy or a rename has its source as `path`, and its target as `dest`. */
+export type DiskError = NodeJS.ErrnoException & { readonly dest?: string | undefined };
+
+export function isDiskFull(error: unknown): error is DiskError {
   return error instanceof Error && 'code' in error && (error.code === 'ENOSPC' || error.code === 'EDQUOT');
 }
 
@@ -15,7 +18,8 @@ export function writeErrorText(error: unknown): string {
 }
 
 /** For an error from anywhere in a command. `out` is the value of its `--out`, if it has that flag. */
-export function fullDiskText({ code, path }: NodeJS.ErrnoException, out?: string): string {
+export function fullDiskText(error: DiskError, out?: string): string {
+  const { code, dest: path = error.path } = error;
   const [results, temporary] = [resolve(out ?? '.'), tmpdir()];
   const directory = path === undefined ? fullerOf(results, temporary) : dirname(resolve(path));
   const settings = [

@@ -34,7 +34,7 @@ export function serveTasks<Result>(
       (error: unknown): Reply<Result> => ({
         worker: 'threw',
         stack: error instanceof Error ? (error.stack ?? error.message) : String(error),
-        errno: isDiskFull(error) ? { code: error.code, path: error.path } : {},
+        errno: isDiskFull(error) ? { code: error.code, path: error.dest ?? error.path } : {},
       }),
     );
     process.channel?.ref();

@@ -14,6 +14,7 @@ const source = `
     last = task;
     if (task === 'exit') process.exit(7);
     if (task === 'throw') throw new Error('thrown in the worker');
+    if (task === 'copy') throw Object.assign(new Error('no space'), { code: 'ENOSPC', path: 'a', dest: 'b' });
     if (task === 'print') process.stdout.write('x'.repeat(500_000));
     if (task === 'wait') {
       const stopped = once(process, 'SIGTERM');
@@ -47,6 +48,7 @@ describe('a worker pool', { timeout: 120_000 }, () => {
     await using pool = newPool();
     expect(await pool.run('exit')).toMatchObject({ crash: { exit: 'exit code 7', isOutOfMemory: false } });
     await expect(pool.run('throw')).rejects.toThrow('thrown in the worker');
+    await expect(pool.run('copy')).rejects.toMatchObject({ code: 'ENOSPC', path: 'b' });
     expect(await pool.run('pid')).toHaveProperty('result');
   });
 
