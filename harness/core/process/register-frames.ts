@@ -8,13 +8,19 @@ export const registerDirectory = 'cluster/built-in/';
 export const bundleName = /(?:(?:check|test)-[\w-]{8}|host-process|run-mutant|run-primary-backup)\.js/;
 
 const bundlePath = new RegExp(`/dist/(?:bundle|(?:programs/)?shared)/${bundleName.source}$`);
-const sourcePath = new RegExp(String.raw`(?<=^|/)${registerDirectory}(?!raft/assert\.ts).+\.ts$`);
+const sourcePath = new RegExp(String.raw`(?<=^|/)${registerDirectory}.+\.ts$`);
+
+/** Whether a frame in this source file can be the place of a bug. A failed assertion is its caller's. */
+export function mayBeBlamed(source: string): boolean {
+  return source !== `${registerDirectory}raft/assert.ts`;
+}
 
 /** The innermost frame in the register's sources, with its file relative to the repository. */
 export function registerFrame(exception: FatalException | undefined): Required<LoggedFrame> | undefined {
   for (const { function: name, file = '', line } of exception?.frames ?? []) {
     const [source] = sourcePath.exec(file) ?? [];
-    if (source !== undefined && line !== undefined) return { function: unnumbered(name), file: source, line };
+    if (source !== undefined && line !== undefined && mayBeBlamed(source))
+      return { function: unnumbered(name), file: source, line };
   }
   return undefined;
 }

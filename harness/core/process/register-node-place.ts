@@ -1,8 +1,9 @@
 // A simulated node shares its process with the harness, so only a stack shows whose bug an error or an endless loop is.
 
+import { mayBeBlamed } from './register-frames.ts';
 import { withSourceLocations } from './source-locations.ts';
 
-const nodeSource = /cluster\/built-in\/(?:raft|server|state-machine|sharding)\/[\w/-]+\.ts:\d+/g;
+const nodeSource = /(cluster\/built-in\/(?:raft|server|state-machine|sharding)\/[\w/-]+\.ts):\d+/g;
 const maxCallers = 3;
 
 /** The signature of a node that loops for ever, or takes its process down. */
@@ -20,5 +21,6 @@ export function registerNodeCalls(stack: string): string | undefined {
 }
 
 function placesIn(stack: string): readonly string[] {
-  return withSourceLocations(stack).match(nodeSource) ?? [];
+  const frames = [...withSourceLocations(stack).matchAll(nodeSource)];
+  return frames.filter(([, source = '']) => mayBeBlamed(source)).map(([place]) => place);
 }
