@@ -107,12 +107,16 @@ export class NodeState {
     return this.memberships.current;
   }
 
+  get committedMembership(): Membership {
+    return this.memberships.committedBy(this.commit);
+  }
+
   get peers(): readonly NodeId[] {
     return membersOf(this.membership).filter((id) => id !== this.id);
   }
 
   get mayCampaign(): boolean {
-    return this.rules.mayCampaign(this.id, this.membership, this.memberships.committedBy(this.commit));
+    return this.rules.mayCampaign(this.id, this.membership, this.committedMembership);
   }
 
   /** Time since this node last heard from a leader. */

@@ -97,6 +97,11 @@ export class Raft {
     return this.#node.membership;
   }
 
+  /** §6: the latest membership that is certainly committed. */
+  get committedMembership(): Membership {
+    return this.#node.committedMembership;
+  }
+
   /**
    * The mark for a snapshot of the state at this index (§7). Must be requested when the state is captured; `undefined` if
    * the entry is already compacted.

@@ -35,7 +35,6 @@ test('a new member takes no snapshot until its log has a membership', async () =
       answer() {},
       forgotten() {},
       stepped() {},
-      membership() {},
       failed: (error) => failures.push(error),
     },
   );

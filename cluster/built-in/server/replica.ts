@@ -37,10 +37,8 @@ interface ReplicaEvents {
   answer(answer: Answer, result: CommandResult | undefined): void;
   /** A follower has lost acknowledged entries. */
   forgotten(what: Forgotten): void;
-  /** Called after every batch: role, term or leader may have changed. */
+  /** Called after every batch: role, term, leader or membership may have changed. */
   stepped(): void;
-  /** The log or snapshot has a new membership, committed or not. */
-  membership(membership: Membership): void;
   /** The disk failed or an invariant is violated. Nothing is sent or answered afterwards. */
   failed(error: unknown): void;
 }
@@ -240,10 +238,6 @@ export class Replica {
   #applyEffects(effects: Effects): void {
     this.#disk.take(effects);
     for (const what of effects.forgotten ?? []) this.#events.forgotten(what);
-    if (effects.restore !== undefined) this.#events.membership(effects.restore.membership);
-    for (const { membership } of effects.persist?.append ?? []) {
-      if (membership !== undefined) this.#events.membership(membership);
-    }
     if (effects.restore !== undefined) {
       this.#restore(effects.restore);
       this.counters.snapshotsRestored += 1;

@@ -6,7 +6,7 @@ import type { Limits } from '../raft/limits.ts';
 import type { Membership, NodeId } from '../raft/messages.ts';
 import { Raft } from '../raft/raft.ts';
 import type { Rules } from '../raft/rules.ts';
-import { addressText, parseAddress } from './address-text.ts';
+import { addressText } from './address-text.ts';
 import type { Host, HttpReply, HttpRequest, Listener } from './host.ts';
 import { formatReply, parseHttpRequest } from './http/api.ts';
 import { nodeMetrics } from './http/node-metrics.ts';
@@ -14,6 +14,7 @@ import { maxBodyBytes } from './http/request-body.ts';
 import { KnownPeers, type NodeIdentity } from './peers/known-peers.ts';
 import type { PeerFrame } from './peers/peer-frame.ts';
 import { PeerIdentity } from './peers/peer-identity.ts';
+import { PeerList } from './peers/peer-list.ts';
 import { Transport } from './peers/transport.ts';
 import { Replica } from './replica.ts';
 import { errorReply, type Reply, type Request } from './request.ts';
@@ -71,6 +72,7 @@ export class Server {
   readonly #host: Host;
   readonly #options: ServerOptions;
   readonly #transport: Transport;
+  readonly #peers: PeerList;
   #running: Running | undefined;
   #clients: Listener | undefined;
   #resolvePeerIdentity: (peerIdentity: PeerIdentity) => void = () => {};
@@ -96,6 +98,13 @@ export class Server {
           : this.#running.peerIdentity.admit(from, identity),
       metJoin: (peer) => this.#running?.peerIdentity.metJoin(peer) ?? 0,
       onFrame: (from, frame) => this.#onFrame(from, frame),
+    });
+    this.#peers = new PeerList({
+      id: options.id,
+      configured: options.peers,
+      clock: host.clock,
+      graceMs: options.electionMs,
+      onChange: (peers) => this.#transport.setPeers(peers),
     });
   }
 
@@ -140,6 +149,7 @@ export class Server {
     await this.#clients?.close();
     await this.#running?.peerIdentity.close();
     await this.#running?.replica.stop();
+    this.#peers.close();
     await this.#transport.close();
   }
 
@@ -189,6 +199,7 @@ export class Server {
       ...(snapshot && { snapshot }),
       entries,
     });
+    const updatePeers = (): void => this.#peers.update(raft.committedMembership, raft.membership);
     const replica = new Replica(
       { host, raft, storage, serverRules, snapshotEvery, ...(snapshot && { snapshot }), membership },
       {
@@ -200,11 +211,11 @@ export class Server {
           else requests.onAnswer(answer, result);
         },
         stepped: () => {
+          updatePeers();
           peerIdentity.stepped();
           requests.onStepped();
         },
         forgotten: (what) => peerIdentity.onForgotten(what),
-        membership: (latest) => this.#updatePeers(latest),
         failed: (error) => this.#options.onFatal(error),
       },
     );
@@ -228,7 +239,7 @@ export class Server {
       leaderWaitMs: electionMs,
       send: (to, frame) => this.#transport.send(to, frame),
     });
-    this.#updatePeers(entries.findLast((entry) => entry.membership !== undefined)?.membership ?? membership);
+    updatePeers();
     this.#running = { replica, requests, storage, peerIdentity };
     this.#resolvePeerIdentity(peerIdentity);
     const from = snapshot === undefined ? '' : `a snapshot at index ${snapshot.index} and `;
@@ -246,16 +257,6 @@ export class Server {
       learners: voters.includes(id) ? [] : [id],
       addresses: Object.fromEntries([...addresses, [id, addressText(listenPeer)]]),
     };
-  }
-
-  /** Nodes from the command line remain peers even after their removal, so that they can learn of it. */
-  #updatePeers({ voters, outgoing = [], learners, addresses }: Membership): void {
-    const peers = new Map(this.#options.peers);
-    for (const node of [...voters, ...outgoing, ...learners]) {
-      const address = parseAddress(addresses[node] ?? '');
-      if (node !== this.#options.id && !peers.has(node) && address !== undefined) peers.set(node, address);
-    }
-    this.#transport.setPeers(peers);
   }
 
   #identity(): NodeIdentity {

@@ -33,6 +33,7 @@ async function connectionsLast(cluster: CheckedCluster): Promise<void> {
   await api.succeeds(leader, addition(cluster, spareNode));
   await api.succeeds(leader, change({ remove: spareNode }));
   await cluster.settle();
+  await cluster.pass(500);
   // A node that still dialed the removed one would now get through.
   cluster.startAmong([], spareNode, '--election-ms=10000');
   await api.succeeds(leader, ['POST /transfer']);

@@ -91,8 +91,88 @@ async function leaderLeaves(cluster: CheckedCluster): Promise<void> {
   await ensureMembers(cluster, [follower]);
 }
 
+/** No command line lists the node, so its peers know its address only from the membership that it leaves. */
+async function addVoter(cluster: CheckedCluster): Promise<void> {
+  const { api, nodes } = cluster;
+  await api.succeeds('n1', addition(cluster, spareNode));
+  cluster.startAmong(nodes, spareNode, `--voters=${nodes.join(',')}`);
+  await api.succeeds('n1', change({ promote: spareNode }));
+  await cluster.settle(cluster.names);
+}
+
+async function addLeader(cluster: CheckedCluster): Promise<void> {
+  await addVoter(cluster);
+  await cluster.api.succeeds(cluster.roles().leader, ['POST /transfer', { to: spareNode }]);
+  await cluster.settle(cluster.names);
+}
+
+/** `asked` gets the request for the removal. */
+async function addedNodeLeaves(cluster: CheckedCluster, asked: string): Promise<void> {
+  const { api, nodes, world } = cluster;
+  await api.succeeds(asked, change({ remove: spareNode }));
+  await cluster.waitFor(() => nodes.includes(cluster.leader ?? ''), 'no voter took over', 150);
+  await ensureMembers(cluster, nodes);
+  cluster.kill(spareNode);
+  await cluster.pass(1_000);
+  let frames = 0;
+  world.network.observe(({ to }) => {
+    if (to === spareNode) frames++;
+  });
+  cluster.startAmong([], spareNode, '--election-ms=10000');
+  await cluster.pass(1_000);
+  ensureEqual('the number of messages to the removed node', frames, 0);
+}
+
+async function addedLeaderLeaves(cluster: CheckedCluster, asked: string): Promise<void> {
+  await addLeader(cluster);
+  await addedNodeLeaves(cluster, asked);
+}
+
+async function addedFollowerLeaves(cluster: CheckedCluster): Promise<void> {
+  await addVoter(cluster);
+  await addedNodeLeaves(cluster, spareNode);
+}
+
+/** The followers restart with a log whose last membership lacks their leader, and is not committed yet. */
+async function removalSurvivesRestart(cluster: CheckedCluster): Promise<void> {
+  const { api, nodes, world } = cluster;
+  await addLeader(cluster);
+  const { lastIndex } = await api.status(spareNode);
+  // The joint membership comes first.
+  const removedAt = lastIndex + 2;
+  world.network.adversary = (_, frame) => {
+    const message = raftMessageOf(frame);
+    return message?.kind === 'appended' && message.match >= removedAt ? 'drop' : 'pass';
+  };
+  const removal = api.send(spareNode, change({ remove: spareNode }));
+  for (const node of nodes)
+    await cluster.waitFor(
+      async () => (await api.status(node)).logOnDisk.index === removedAt,
+      `${node} did not store the removal`,
+    );
+  cluster.kill(...nodes);
+  cluster.start(...nodes);
+  await cluster.pass(500);
+  world.network.adversary = undefined;
+  ensureCode(await cluster.wait(removal), 'ok');
+  await ensureMembers(cluster, nodes);
+}
+
+const addedNodeCanLeave = 'a node that was added can remove itself, even while it leads';
+
 export const membershipChecks: readonly FeatureCheck[] = [
   { claim: 'a new node can join, lead and leave', run: nodeJoins },
   { claim: 'a membership change needs a majority of the voters', run: learnerDoesNotVote },
   { claim: 'a cluster can shrink to one node, without its leader', nodes: 5, run: leaderLeaves },
+  { claim: addedNodeCanLeave, run: (cluster) => addedLeaderLeaves(cluster, spareNode) },
+  { claim: addedNodeCanLeave, run: addedFollowerLeaves },
+  {
+    claim: 'a follower can remove a leader that was added',
+    run: (cluster) => addedLeaderLeaves(cluster, 'n1'),
+  },
+  {
+    claim: "a leader's removal survives a restart of its followers",
+    flags: ['--election-ms=1500'],
+    run: removalSurvivesRestart,
+  },
 ];
