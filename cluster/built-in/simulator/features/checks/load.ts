@@ -9,23 +9,37 @@ import { ensure, ensureAtMost, ensureEqual, type FeatureCheck } from '../feature
 const write: ApiRequest = ['PUT /registers/k', 1];
 const read: ApiRequest = ['GET /registers/k'];
 const maxPending = 1_024;
+/** Long enough that a few waits for a heartbeat show in a mean. */
+const slowHeartbeatMs = 400;
+
+/** Half of the rounds find the cluster idle. */
+async function meanLatencyMs(
+  cluster: CheckedCluster,
+  node: string,
+  request: ApiRequest,
+  count: number,
+): Promise<number> {
+  const rounds = 10;
+  let totalMs = 0;
+  for (let round = 0; round < rounds; round++) {
+    if (round % 2 === 0) await cluster.pass(cluster.random.integer(slowHeartbeatMs));
+    const answers = await cluster.api.attemptMany(node, count, () => request);
+    for (const answer of answers) ensureCode(answer, 'ok');
+    totalMs += Math.max(...answers.map(({ tookMs }) => tookMs));
+  }
+  return totalMs / rounds;
+}
 
 async function answersPromptly(cluster: CheckedCluster): Promise<void> {
-  const { api, world } = cluster;
   const { leader, follower, other } = cluster.roles();
-  world.network.setRule({ from: leader, to: other }, { kind: 'delay', delayMs: 150 });
+  cluster.world.network.setRule({ from: leader, to: other }, { kind: 'delay', delayMs: 150 });
   for (const node of [leader, follower]) {
     for (const request of [write, read]) {
-      const rounds = 10;
-      const startedUs = world.time.nowUs;
-      for (let round = 0; round < rounds; round++)
-        for (const answer of await api.attemptMany(node, 4, () => request)) ensureCode(answer, 'ok');
-      // A request that waits for a heartbeat takes 50 ms.
-      ensureAtMost(
-        `the mean time of ${request[0]} at ${node} in ms`,
-        (world.time.nowUs - startedUs) / rounds / 1_000,
-        30,
-      );
+      // With two requests, a single one queues up behind the first.
+      for (const count of [1, 2, 4]) {
+        const what = `the mean time in ms of ${request[0]} at ${node}, ${count} at a time,`;
+        ensureAtMost(what, await meanLatencyMs(cluster, node, request, count), 30);
+      }
     }
   }
 }
@@ -39,11 +53,13 @@ async function replicatesEfficiently(cluster: CheckedCluster): Promise<void> {
     const message = raftMessageOf(frame);
     if (phase === 'sent' && to === follower && message?.kind === 'append') entries += message.entries.length;
   });
-  const { syncs } = disk;
+  let { syncs } = disk;
   await cluster.fill(200);
   ensureAtMost('the number of syncs for 200 concurrent writes', disk.syncs - syncs, 50);
+  ({ syncs } = disk);
   // More appends than may be in flight.
   for (let n = 0; n < 140; n++) await cluster.fill(1);
+  ensureAtMost('the number of syncs for 140 single writes', disk.syncs - syncs, 150);
   await cluster.pass(100);
   ensureEqual(`the number of entries sent to ${follower}`, entries, 340);
   cluster.cutOff(follower);
@@ -95,7 +111,11 @@ async function boundsBuffers(cluster: CheckedCluster): Promise<void> {
 }
 
 export const loadChecks: readonly FeatureCheck[] = [
-  { claim: 'a request waits for neither a heartbeat nor a slow follower', run: answersPromptly },
+  {
+    claim: 'a request waits for neither a heartbeat nor a slow follower',
+    flags: [`--heartbeat-ms=${slowHeartbeatMs}`, '--election-ms=1500'],
+    run: answersPromptly,
+  },
   { claim: 'a leader batches its syncs, and sends each entry once', run: replicatesEfficiently },
   { claim: 'requests that cannot finish time out or are refused', run: shedsLoad },
   { claim: 'a node queues little for a dead link', run: boundsBuffers },
