@@ -11,10 +11,12 @@ import { connectionChecks } from './checks/connections.ts';
 import { damagedDataChecks } from './checks/damaged-data.ts';
 import { durabilityChecks } from './checks/durability.ts';
 import { leadershipChecks } from './checks/leadership.ts';
+import { leaseChecks } from './checks/leases.ts';
 import { loadChecks } from './checks/load.ts';
 import { membershipChecks } from './checks/membership.ts';
 import { monitoringChecks } from './checks/monitoring.ts';
 import { rejoiningChecks } from './checks/rejoining.ts';
+import { restoredDiskChecks } from './checks/restored-disks.ts';
 import { sessionChecks } from './checks/sessions.ts';
 import { shardingChecks } from './checks/sharding.ts';
 import { shutdownChecks } from './checks/shutdown.ts';
@@ -29,9 +31,9 @@ export const features = {
   membership: [...membershipChecks, ...rejoiningChecks],
   shutdown: shutdownChecks,
   sessions: sessionChecks,
-  leadership: leadershipChecks,
+  leadership: [...leadershipChecks, ...leaseChecks],
   durability: durabilityChecks,
-  'damaged data': damagedDataChecks,
+  'damaged data': [...damagedDataChecks, ...restoredDiskChecks],
   connections: connectionChecks,
   load: loadChecks,
   'bad input': badInputChecks,

@@ -1,5 +1,5 @@
-// The clocks of one machine: a monotonic clock that can run fast, slow or not at all, and a wall clock that can also
-// jump. Timers are converted to simulated time when they are set, and again whenever the monotonic rate changes.
+// The clocks of one machine: a monotonic clock and a wall clock, which can run fast, slow or not at all, and jump. Timers
+// are converted to simulated time when they are set, and again whenever the monotonic clock changes.
 
 import type { Timer } from '../../server/host.ts';
 import type { Cancel, VirtualTime } from './virtual-time.ts';
@@ -109,12 +109,12 @@ export class VirtualClock {
   /** Sets the rate of the monotonic clock and its timers. 0 stops them. */
   setMonotonicRate(rate: number): void {
     if (!(rate >= 0)) throw new RangeError(`invalid clock rate ${rate}`);
-    const { nowUs } = this.#time;
-    this.#monotonic.set(nowUs, this.#monotonic.now(nowUs), rate);
-    for (const timer of [...this.#timers].sort((a, b) => a.deadlineMs - b.deadlineMs)) {
-      timer.event?.cancel();
-      this.#schedule(timer);
-    }
+    this.#setMonotonic(this.nowMs(), rate);
+  }
+
+  /** Moves the monotonic clock forward by this much, at once. Only a faulty one goes back. */
+  bumpMonotonic(byMs: number): void {
+    this.#setMonotonic(this.nowMs() + byMs, this.#monotonic.rate);
   }
 
   /** Restores the offset of the wall clock and the rates with which this machine started. */
@@ -122,6 +122,14 @@ export class VirtualClock {
     const { rate, wallOffsetMs } = this.#options;
     this.#wall.set(this.#time.nowUs, this.#trueTimeMs() + wallOffsetMs, rate);
     if (this.#monotonic.rate !== rate) this.setMonotonicRate(rate);
+  }
+
+  #setMonotonic(localMs: number, rate: number): void {
+    this.#monotonic.set(this.#time.nowUs, localMs, rate);
+    for (const timer of [...this.#timers].sort((a, b) => a.deadlineMs - b.deadlineMs)) {
+      timer.event?.cancel();
+      this.#schedule(timer);
+    }
   }
 
   #trueTimeMs(): number {

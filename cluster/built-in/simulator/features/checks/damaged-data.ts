@@ -4,28 +4,13 @@
 import { checkedText } from '../../../server/storage/data-directory.ts';
 import type { Machine } from '../../world/machine.ts';
 import type { CheckedCluster } from '../checked-cluster.ts';
+import { type Files, filesOf, restore } from '../data-files.ts';
 import { ensure, ensureEqual, type FeatureCheck } from '../feature-check.ts';
 import { addition, change } from './membership.ts';
-
-type Files = ReadonlyMap<string, Buffer>;
 
 export const lostData = /its data is lost; remove the node and add it again$/;
 /** One line that names a file or the directory, and no stack trace. */
 const namesPath = /^fatal: \/data.*$/;
-
-function filesOf({ disk }: Machine): Files {
-  return new Map(disk.paths.map((path) => [path, disk.contents(path)]));
-}
-
-function restore(machine: Machine, files: Files): void {
-  const { disk, dataDirectory } = machine;
-  machine.wipe();
-  for (const [path, contents] of files) {
-    disk.openFile(path);
-    disk.replace(path, contents);
-  }
-  disk.syncDirectory(dataDirectory);
-}
 
 function lastSegmentOf({ disk }: Machine): string | undefined {
   return disk.paths.findLast((path) => path.endsWith('.seg'));
