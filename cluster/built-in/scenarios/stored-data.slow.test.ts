@@ -13,7 +13,7 @@ import { type ProcessNodes, processNodes } from './process-node.fixture.ts';
 const members = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7'];
 /** By format: three voters and four unused members, with a snapshot after 50 entries and more entries after it. */
 const archives = {
-  2: {
+  3: {
     k0: 'seventy',
     k1: 64,
     k2: 65,
@@ -34,7 +34,7 @@ afterEach(async () => {
   if (directory !== undefined) await rm(directory, { recursive: true, force: true });
 });
 
-test.each([2, 4] as const)('every node serves data of format %i and accepts new writes', async (format) => {
+test.each([3, 4] as const)('every node serves data of format %i and accepts new writes', async (format) => {
   const stored = archives[format];
   const archive = fileURLToPath(new URL(`testdata/register-format-${format}.tar.gz`, import.meta.url));
   directory = await mkdtemp(join(tmpdir(), 'faultline-stored-'));

@@ -2,6 +2,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { Leader } from '../../raft/leader.ts';
 import { MembershipChange } from '../../raft/membership-change.ts';
 import { FollowerReads } from '../../raft/reads/follower-reads.ts';
+import { LeaderReads } from '../../raft/reads/leader-reads.ts';
+import { paperRules } from '../../raft/rules.ts';
 import { Histogram } from '../../server/histogram.ts';
 import { DialedConnection } from '../../server/peers/dialed-connection.ts';
 import { KnownPeers } from '../../server/peers/known-peers.ts';
@@ -11,6 +13,7 @@ import { Server } from '../../server/server.ts';
 import { SnapshotTaker } from '../../server/storage/snapshot-taker.ts';
 import { Storage } from '../../server/storage/storage.ts';
 import { ShardRouter } from '../../sharding/shard-router.ts';
+import { Digest } from '../../state-machine/digest.ts';
 import { RegisterMap } from '../../state-machine/register.ts';
 import { Sessions } from '../../state-machine/sessions.ts';
 import { checkFeature, type FeatureName, featureNames } from './check-feature.ts';
@@ -49,6 +52,22 @@ const slips: [FeatureName, string, () => unknown][] = [
     'membership',
     'change-pending instead of ok',
     () => vi.spyOn(MembershipChange.prototype, 'request').mockReturnValue('change-pending'),
+  ],
+  ['leadership', 'consistency=lease', () => vi.spyOn(LeaderReads.prototype, 'forgetLease').mockReturnValue()],
+  [
+    'damaged data',
+    'lacks an acknowledged entry',
+    () =>
+      vi
+        .spyOn(paperRules, 'hasForgotten')
+        .mockImplementation(
+          ({ round, matchRound, lastIndex = Infinity, match }) => round > matchRound && lastIndex < match,
+        ),
+  ],
+  [
+    'damaged data',
+    'replays to the same state',
+    () => vi.spyOn(Digest.prototype, 'hex', 'get').mockReturnValue('0'.repeat(16)),
   ],
   ['shutdown', 'did not exit', () => vi.spyOn(Requests.prototype, 'drain').mockReturnValue(never)],
   ['shutdown', 'exits', () => vi.spyOn(Storage.prototype, 'close').mockResolvedValue()],

@@ -21,6 +21,7 @@ import { sessionChecks } from './checks/sessions.ts';
 import { shardingChecks } from './checks/sharding.ts';
 import { shutdownChecks } from './checks/shutdown.ts';
 import { snapshotChecks } from './checks/snapshots.ts';
+import { upgradeChecks } from './checks/upgrades.ts';
 import { type FeatureCheck, FeatureError } from './feature-check.ts';
 
 /** Saved trials and signatures contain these names. */
@@ -33,7 +34,7 @@ export const features = {
   sessions: sessionChecks,
   leadership: [...leadershipChecks, ...leaseChecks],
   durability: durabilityChecks,
-  'damaged data': [...damagedDataChecks, ...restoredDiskChecks],
+  'damaged data': [...damagedDataChecks, ...restoredDiskChecks, ...upgradeChecks],
   connections: connectionChecks,
   load: loadChecks,
   'bad input': badInputChecks,
@@ -64,12 +65,17 @@ const startup: FeatureCheck = {
 export async function checkFeature(name: FeatureName, seed: number): Promise<readonly FeatureFailure[]> {
   const failures: FeatureFailure[] = [];
   for (const check of features[name]) {
-    const cluster = clusterFor(check, seed);
-    const failure = (await runScript(cluster, startup)) ?? (await runScript(cluster, check));
+    const failure = await runCheck(check, seed);
     if (failure !== undefined && failures.every(({ claim }) => claim !== failure.claim))
       failures.push(failure);
   }
   return failures;
+}
+
+async function runCheck(check: FeatureCheck, seed: number): Promise<FeatureFailure | undefined> {
+  const cluster = clusterFor(check, seed);
+  const started = check.startsNodes ? clusterFor(startup, seed) : cluster;
+  return (await runScript(started, startup)) ?? runScript(cluster, check);
 }
 
 function clusterFor({ nodes = 3, flags = [], hasSlowDisks }: FeatureCheck, seed: number): CheckedCluster {

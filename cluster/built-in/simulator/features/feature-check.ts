@@ -11,7 +11,9 @@ export interface FeatureCheck {
   /** Flags of the node server. */
   readonly flags?: readonly string[];
   readonly hasSlowDisks?: true;
-  /** Starts when the cluster serves, and throws if the claim is false. */
+  /** The script gets empty machines instead of a cluster that serves. */
+  readonly startsNodes?: true;
+  /** Throws if the claim is false. */
   readonly run: (cluster: CheckedCluster) => Promise<void>;
 }
 

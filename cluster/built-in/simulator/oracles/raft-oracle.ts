@@ -99,6 +99,9 @@ class RaftOracle {
   #follow({ name, disk }: Machine, replica: Replica): void {
     const { raft, storage } = replica;
     this.#followed.set(name, replica);
+    // A cluster may start with data from outside, whose snapshots cover entries that were committed before the simulation.
+    if (disk.isDamaged && this.#committed.size === 0)
+      this.#lastCommitted = Math.max(this.#lastCommitted, replica.applied);
     const before = this.#disks.get(name);
     const record = new DiskRecord(raft, disk.isDamaged || replica.written !== undefined);
     this.#disks.set(name, record);
