@@ -74,6 +74,8 @@ async function write() {
   await ask(['POST /membership', { add: 'n4', address: '127.0.0.1:1' }]);
   await ask(['POST /membership', { remove: 'n4' }]);
   await ask([`DELETE /sessions/${closed}`]);
+  // The last append exceeds the limit of a list.
+  for (let n = 0; n < 17; n++) await ask(['POST /registers/long/append', 'x'.repeat(62_000)]);
   // The last result is too large for a session to keep.
   const retried = [...commands, ['POST /registers/large/add', 1]].map((each, n) => inSession(each, lasting, n + 1));
   for (const command of retried) await ask(command);

@@ -8,7 +8,10 @@ import { type EarlierData, unpack } from '../earlier-data/earlier-data.ts';
 import { format3 } from '../earlier-data/format-3.ts';
 import { format4 } from '../earlier-data/format-4.ts';
 import { format4Sharded } from '../earlier-data/format-4-sharded.ts';
+import { withoutLimits } from '../earlier-data/without-limits.ts';
 import { ensureEqual, type FeatureCheck } from '../feature-check.ts';
+
+const recordings: readonly EarlierData[] = [withoutLimits, format3, format4, format4Sharded];
 
 async function servesEarlierData(cluster: CheckedCluster, data: EarlierData): Promise<void> {
   const { api, nodes, world } = cluster;
@@ -32,7 +35,7 @@ async function servesEarlierData(cluster: CheckedCluster, data: EarlierData): Pr
   await cluster.restartAll();
 }
 
-export const upgradeChecks: readonly FeatureCheck[] = [format3, format4, format4Sharded].map((data) => ({
+export const upgradeChecks: readonly FeatureCheck[] = recordings.map((data) => ({
   claim: 'the data of an earlier version replays to the same state',
   flags: [...data.flags, '--require-data'],
   startsNodes: true,
