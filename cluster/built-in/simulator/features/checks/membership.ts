@@ -97,6 +97,8 @@ async function addVoter(cluster: CheckedCluster): Promise<void> {
   await api.succeeds('n1', addition(cluster, spareNode));
   cluster.startAmong(nodes, spareNode, `--voters=${nodes.join(',')}`);
   await api.succeeds('n1', change({ promote: spareNode }));
+  // A peer that dialed too early may back off for this long.
+  await cluster.pass(2_000);
   await cluster.settle(cluster.names);
 }
 
