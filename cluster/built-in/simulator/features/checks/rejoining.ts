@@ -95,7 +95,9 @@ async function refusedNodesAbstain(cluster: CheckedCluster): Promise<void> {
   const refused = new Set<string>();
   const sent = new Set<string>();
   world.network.observe(({ from, to }, frame, phase) => {
-    if (phase === 'delivered' && kindOf(frame) === 'turned-away') refused.add(to);
+    // The node reads the refusal only after it has stored the sender's identity.
+    if (phase === 'delivered' && kindOf(frame) === 'turned-away')
+      world.time.after(50_000, () => refused.add(to));
     if (phase === 'sent' && refused.has(from) && kindOf(frame).includes('vote')) sent.add(kindOf(frame));
   });
   // Otherwise the two empty nodes could form a majority before the third refuses them.
