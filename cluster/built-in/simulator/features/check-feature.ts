@@ -11,14 +11,17 @@ import { connectionChecks } from './checks/connections.ts';
 import { damagedDataChecks } from './checks/damaged-data.ts';
 import { durabilityChecks } from './checks/durability.ts';
 import { leadershipChecks } from './checks/leadership.ts';
+import { leaseChecks } from './checks/leases.ts';
 import { loadChecks } from './checks/load.ts';
 import { membershipChecks } from './checks/membership.ts';
 import { monitoringChecks } from './checks/monitoring.ts';
 import { rejoiningChecks } from './checks/rejoining.ts';
+import { restoredDiskChecks } from './checks/restored-disks.ts';
 import { sessionChecks } from './checks/sessions.ts';
 import { shardingChecks } from './checks/sharding.ts';
 import { shutdownChecks } from './checks/shutdown.ts';
 import { snapshotChecks } from './checks/snapshots.ts';
+import { upgradeChecks } from './checks/upgrades.ts';
 import { type FeatureCheck, FeatureError } from './feature-check.ts';
 
 /** Saved trials and signatures contain these names. */
@@ -29,9 +32,9 @@ export const features = {
   membership: [...membershipChecks, ...rejoiningChecks],
   shutdown: shutdownChecks,
   sessions: sessionChecks,
-  leadership: leadershipChecks,
+  leadership: [...leadershipChecks, ...leaseChecks],
   durability: durabilityChecks,
-  'damaged data': damagedDataChecks,
+  'damaged data': [...damagedDataChecks, ...restoredDiskChecks, ...upgradeChecks],
   connections: connectionChecks,
   load: loadChecks,
   'bad input': badInputChecks,
@@ -62,12 +65,17 @@ const startup: FeatureCheck = {
 export async function checkFeature(name: FeatureName, seed: number): Promise<readonly FeatureFailure[]> {
   const failures: FeatureFailure[] = [];
   for (const check of features[name]) {
-    const cluster = clusterFor(check, seed);
-    const failure = (await runScript(cluster, startup)) ?? (await runScript(cluster, check));
+    const failure = await runCheck(check, seed);
     if (failure !== undefined && failures.every(({ claim }) => claim !== failure.claim))
       failures.push(failure);
   }
   return failures;
+}
+
+async function runCheck(check: FeatureCheck, seed: number): Promise<FeatureFailure | undefined> {
+  const cluster = clusterFor(check, seed);
+  const started = check.startsNodes ? clusterFor(startup, seed) : cluster;
+  return (await runScript(started, startup)) ?? runScript(cluster, check);
 }
 
 function clusterFor({ nodes = 3, flags = [], hasSlowDisks }: FeatureCheck, seed: number): CheckedCluster {
