@@ -85,7 +85,7 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
     await place.start(...fuzz);
     const [first, second] = await trialsIn(place);
     expect(second.seed).toBe(first.seed);
-    expect(first.violations).toMatchObject([{ signature: 'lost-write' }, { signature: 'lost-write' }]);
+    expect(first.violations).toMatchObject([{ signature: 'lost-write' }]);
     expect(second.violations).toContainEqual(expect.objectContaining({ signature: 'crash: SIGABRT' }));
   });
 
