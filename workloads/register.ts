@@ -48,7 +48,11 @@ const reads = repeat(read);
 function divideThreads({ nodes, concurrency }: WorkloadSize, minWriters: number) {
   const groupSize = 2 * Math.max(nodes, minWriters);
   const threadsPerKey = concurrency % groupSize === 0 ? groupSize : concurrency;
-  const readers = Math.min(nodes, Math.floor(threadsPerKey / 2), Math.max(0, threadsPerKey - minWriters));
+  const readers = Math.min(
+    groupSize / 2,
+    Math.floor(threadsPerKey / 2),
+    Math.max(0, threadsPerKey - minWriters),
+  );
   return { threadsPerKey, readers };
 }
 

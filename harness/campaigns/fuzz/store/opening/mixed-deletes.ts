@@ -5,8 +5,10 @@ import { atAll, firstAim, type OpeningSearch } from './aims.ts';
 import { briefMs, crashes, type Script, strike } from './parts.ts';
 
 /** At this rate, each stretch has about a dozen deletes. */
-const rate = 150;
-const stretchMs = 2_000;
+const rate = 200;
+const stretchMs = 1_500;
+/** So few clients share one key, where their calls overlap more often than on several. */
+const minClients = 6;
 
 /** The restart makes the nodes replay logs in which keys come and go. */
 export function mixedDeletes(search: OpeningSearch): Script {
@@ -16,6 +18,7 @@ export function mixedDeletes(search: OpeningSearch): Script {
     steps: [stretchMs, ...restart, stretchMs],
     onlyWorkload: 'register',
     load: { rate },
+    concurrency: Math.max(minClients, 2 * search.nodeNames.length),
     version: additions['mixed-deletes'].since,
   };
 }
