@@ -48,32 +48,36 @@ interface Calls {
   end: number;
 }
 
+type KeyCalls = Readonly<Record<'write' | 'delete', Calls>>;
+
+/** At first, it is as if a delete had come last. */
+function noCalls(): KeyCalls {
+  return { write: { open: 0, start: -2, end: -2 }, delete: { open: 0, start: -1, end: -1 } };
+}
+
 function completedChanges(history: History): readonly Change[] {
   const changes: Change[] = [];
-  const keys = new Map<string | undefined, { readonly write: Calls; readonly delete: Calls }>();
+  const keys = new Map<string | undefined, KeyCalls>();
   for (let index = 0; index < history.length; index++) {
     const [type, f, key] = [history.type(index), history.f(index), history.key(index)];
     if (history.isNemesis(index) || f === 'read') continue;
-    // At first, it is as if a delete had come last.
-    const calls = keys.get(key) ?? {
-      write: { open: 0, start: -2, end: -2 },
-      delete: { open: 0, start: -1, end: -1 },
-    };
+    const calls = keys.get(key) ?? noCalls();
     keys.set(key, calls);
-    const own = f === 'write' || f === 'delete' ? calls[f] : { open: 0, start: 0, end: 0 };
-    own.open += type === 'invoke' ? 1 : -1;
-    if (type === 'invoke') continue;
     const start = history.partner(index);
-    const decides = (last: Calls, others: Calls): boolean =>
-      others.open === 0 && others.end < last.start && last.end < start;
-    const state = decides(calls.delete, calls.write)
-      ? 'absent'
-      : decides(calls.write, calls.delete)
-        ? 'present'
-        : undefined;
-    changes.push({ op: history.op(index), key: state });
-    if (type === 'info') own.open++;
-    else if (type === 'ok') Object.assign(own, { start, end: index });
+    if (type !== 'invoke')
+      changes.push({ op: history.op(index), key: stateSince(start, calls, f === 'delete') });
+    if (f !== 'write' && f !== 'delete') continue;
+    if (type === 'invoke') calls[f].open++;
+    else if (type !== 'info') calls[f].open--;
+    if (type === 'ok') Object.assign(calls[f], { start, end: index });
   }
   return changes;
+}
+
+/** For the call that began at `start` and has just ended. If it is a delete, it still counts as open. */
+function stateSince(start: number, { write, delete: deletes }: KeyCalls, isDelete: boolean): Change['key'] {
+  const cameLast = (last: Calls, others: Calls): boolean => others.end < last.start && last.end < start;
+  if (write.open === 0 && cameLast(deletes, write)) return 'absent';
+  const otherDeletes = deletes.open - Number(isDelete);
+  return otherDeletes === 0 && cameLast(write, deletes) ? 'present' : undefined;
 }
