@@ -57,10 +57,11 @@ it.each(models.map(({ name, make }) => ({ name, make })))('$name', { timeout: 60
     }
     // Reads the whole history in the same way as the checker, even if the checker only checks a part of it.
     const all = withoutRepetitions(model, history.readingFailures(model).operations());
-    // A lost write is shown in place of an earlier, lesser violation of its key.
-    if (counterexamples.some(({ shape }) => shape === 'lost-write')) continue;
     const ends = counterexamples.map(({ culprit }) => all.find(({ id }) => id === culprit)?.completedAt ?? 0);
-    expect(isGood(model, until(all, Math.min(...ends) - 1)), `seed ${seed}`).toBe(true);
+    // A lost write is shown in place of an earlier, lesser violation of its key. No order may be left once its culprit has ended.
+    const isLoss = counterexamples.some(({ shape }) => shape === 'lost-write');
+    const end = isLoss ? Math.max(...ends) : Math.min(...ends) - 1;
+    expect(isGood(model, until(all, end)), `seed ${seed}`).toBe(!isLoss);
   }
   expect(invalid).toBeGreaterThan(histories / 10);
 });
