@@ -25,6 +25,7 @@ import { WriteEvidence } from './leaders/write-evidence.ts';
 import type { ExitWatch } from './lifecycle/exit-watch.ts';
 import { NodeLifecycle } from './lifecycle/node-lifecycle.ts';
 import { awaitRecovery } from './liveness/await-recovery.ts';
+import { parseBackground } from './liveness/background-errors.ts';
 import { isStalled } from './liveness/is-stalled.ts';
 import { lapSize } from './liveness/laps.ts';
 import { recordFollowers } from './liveness/record-followers.ts';
@@ -222,6 +223,7 @@ function watchRecovery(running: Running, clock: Clock, isGone: (node: string) =>
     timeoutMs: () => timeoutMs + extraMs(),
     extraLaps: plan.extraLaps ?? 0,
     samplesSmallRises: plan.samplesSmallRises,
+    background: plan.backgroundErrors === undefined ? undefined : parseBackground(plan.backgroundErrors),
     judgedSoFar: () => state.judgedSoFar(),
     facts: () => ({
       gone: nodes.map(({ name }) => name).filter(isGone),
@@ -312,6 +314,7 @@ function makeNemesis(
     steps: environment.steps,
     storm: { restarted: new Set() },
     isMajorityStallKnown: isKnownViolation(plan.continueAfter ?? [], majorityCheck, majoritySignature),
+    ...(plan.stopOnCrash === true && plan.overtimeMs ? { trialStallMs: plan.overtimeMs } : {}),
     allNodes: plan.summary.nodes,
     untargetedFaults: plan.faults.filter((name) => plan.faultTargets?.[name] === undefined),
     cutClients: plan.cutClients,

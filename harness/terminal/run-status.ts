@@ -1,14 +1,18 @@
 // The state of a run in one line: its phase, the active faults, and as many operation counts as fit. Pure.
 
+import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import { addedField } from '../../checkers/history/added-calls.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
+import { doubtReason } from '../run/liveness/laps.ts';
 import { type NemesisEvent, OperationCounts } from '../run/observers/operation-counts.ts';
 import type { Phase } from '../run/phases/fault-script.ts';
 
 export const controlRunLabel = 'repeating the run without faults';
+/** Two closing laps have not shown whether an error has become more frequent. */
+export const samplingLabel = 'measuring an error rate';
 export const checkLabel = 'checking the history';
 
 const stageLabels: Readonly<Record<string, string>> = {
@@ -38,6 +42,7 @@ export class RunStatus {
   /** What the run waits for after its last operation. */
   awaited: string | undefined;
   #laps = 0;
+  #lapsInDoubt = 0;
   readonly #limitSeconds: number;
   readonly #failoverTimeoutSeconds: number;
   /** What the first failover adds to the time limit: the most that it may take, until it is over. */
@@ -68,6 +73,7 @@ export class RunStatus {
       this.#phaseStartSeconds = this.counts.seconds;
     }
     if (op.f === awaitRecoveryCall && op.type === 'invoke' && this.#phase === 'recovery') this.#laps++;
+    if (op.f === awaitRecoveryCall && parseFaultRecord(op.value)?.reason === doubtReason) this.#lapsInDoubt++;
     this.#followFailover(op);
     return event;
   }
@@ -102,8 +108,8 @@ export class RunStatus {
   get activity(): string {
     if (this.stage !== 'operations') return stageLabels[this.stage] ?? this.stage;
     if (this.awaited !== undefined) return `waiting for ${this.awaited}`;
-    const lap = this.#phase === 'recovery' && this.#laps > 1 ? ` (closing lap ${this.#laps})` : '';
-    return phaseLabels[this.#phase] + lap;
+    if (this.#phase !== 'recovery' || this.#laps < 2) return phaseLabels[this.#phase];
+    return `${this.#lapsInDoubt < 2 ? phaseLabels.recovery : samplingLabel} (closing lap ${this.#laps})`;
   }
 
   /** The time limit does not cover what follows the main phase. */

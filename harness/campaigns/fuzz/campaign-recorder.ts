@@ -77,11 +77,15 @@ export class CampaignRecorder {
   }
 
   /** Saves and names the run of a trial that does not count. */
-  async keepInterrupted({ line, saveRun }: TrialResult): Promise<void> {
+  async keepInterrupted({ line, saveRun, stalledMs }: TrialResult): Promise<void> {
     if (saveRun === undefined) return;
     const directory = join(this.#directory, this.#nameRun(line.seed));
     await saveRun(directory);
-    this.#notes.push(`${trialName(line)} was interrupted; its run is in ${directory}`);
+    const stall =
+      stalledMs === undefined
+        ? ''
+        : ` when the store had acknowledged no write for ${Math.floor(stalledMs / 1_000)} s, which a lower --recovery-timeout may make a violation`;
+    this.#notes.push(`${trialName(line)} was interrupted${stall}; its run is in ${directory}`);
   }
 
   /** The result so far. */

@@ -2,10 +2,11 @@ import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { Stream } from '../../core/random.ts';
 import { invalidTrial, validTrial } from './campaign.fixture.ts';
-import { fuzz, type LeftOut } from './fuzz-loop.ts';
+import { fuzz } from './fuzz-loop.ts';
 import type { PlannedTrial } from './fuzz-target.ts';
 import { Tally } from './tally.ts';
 import type { TrialLine } from './trial-line.ts';
+import type { LeftOut } from './trial-schedule.ts';
 
 const violation = (seed: number) => invalidTrial(seed, 'stale-read');
 const broken = (seed: number) => validTrial(seed, { finding: { kind: 'harness', summary: 'no server' } });

@@ -1,5 +1,5 @@
-// Runs the corpus, the opening and then one trial for each seed, until the seeds or the time are used up. Trials are reported in the
-// order in which they were drawn.
+// Runs a campaign's trials until the seeds or the time are used up. Trials are reported in the order in which they were drawn, except
+// that a deferred one runs again after the opening.
 
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
@@ -8,6 +8,7 @@ import type { FuzzPlan } from './fuzz-plan.ts';
 import type { ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
 import { newViolationsOf, type TrialLine, violationsOf } from './trial-line.ts';
+import { type LeftOut, leftOut, type Scheduled, schedule, scheduleHead } from './trial-schedule.ts';
 
 export interface LoopHooks {
   readonly signal: AbortSignal;
@@ -17,6 +18,7 @@ export interface LoopHooks {
   readonly deadline?: AbortSignal;
   /** Called at the end, if the time limit has left anything out. */
   readonly onTimeUp?: (left: LeftOut) => void;
+  readonly onDeferred?: (trial: PlannedTrial) => void;
   /** Marks the violations that the configuration accepts. */
   readonly withAcceptance: (line: TrialLine) => TrialLine;
   /** Called in order, for each trial that counts. */
@@ -25,26 +27,7 @@ export interface LoopHooks {
   readonly onInterrupted?: (trial: TrialResult) => Promise<void>;
 }
 
-/** What the time limit leaves out. */
-export interface LeftOut {
-  /** The first seed of the range that did not run, if there is one. */
-  readonly seed: number | undefined;
-  /** The trials up to the end of the opening, divided into those that have finished and the others. */
-  readonly finished: readonly PlannedTrial[];
-  readonly waiting: readonly PlannedTrial[];
-}
-
 type LoopPlan = Pick<FuzzPlan, 'firstSeed' | 'lastSeed' | 'shard' | 'jobs' | 'timeLimitMs' | 'untilFailure'>;
-
-interface Scheduled {
-  readonly trial: PlannedTrial;
-  readonly isFromCorpus: boolean;
-  /** It is the trial of a seed in the campaign's range. */
-  readonly isDrawn?: true;
-}
-
-/** Enough to draw each named fault, unless only a larger cluster has its target. */
-const maxEarlySeeds = 12;
 
 type Ending = NonNullable<Campaign['ended']>;
 
@@ -53,11 +36,8 @@ function newSignatures(line: TrialLine): readonly string[] {
 }
 
 /** If a trial throws, the others are stopped and their violations recorded first. */
-export async function fuzz(
-  source: TrialSource,
-  plan: LoopPlan,
-  { signal, observe, needsMore, deadline, onTimeUp, withAcceptance, record, onInterrupted }: LoopHooks,
-): Promise<Ending> {
+export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks): Promise<Ending> {
+  const { signal, observe, needsMore, deadline, onTimeUp, withAcceptance, record, onInterrupted } = hooks;
   const lastStartMs = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
@@ -72,9 +52,19 @@ export async function fuzz(
     plan.untilFailure && (line.finding?.kind === 'harness' || newSignatures(line).length > 0);
   let ended: Campaign['ended'];
   const { head, nextSeed } = scheduleHead(source, plan);
-  const [cutOff, unstarted]: [Scheduled[], Scheduled[]] = [[], []];
+  const cutOff: Scheduled[] = [];
+  const unstarted: Scheduled[] = [];
+  const deferred: Scheduled[] = [];
+  /** The campaign has no verdict without them, so they start even if its time is up. */
+  function* takeDeferred(): Generator<Scheduled> {
+    while (deferred.length > 0) {
+      if (stop.aborted || isDecided) return;
+      yield deferred.shift() as Scheduled;
+    }
+  }
   function* remaining(): Generator<Scheduled> {
     for (const scheduled of schedule(source, plan, head, nextSeed)) {
+      if (!head.includes(scheduled)) yield* takeDeferred();
       const hasEnded = scheduled.trial === source.first;
       if ((stop.aborted || isDecided) && !hasEnded) return;
       // A saved finding must still get its chance to fail.
@@ -96,7 +86,14 @@ export async function fuzz(
   const run = async (scheduled: Scheduled) => {
     using observer = observe(scheduled.trial);
     try {
-      const finished = await scheduled.trial.run({ signal: stop, deadline, observer });
+      const { trial, wasDeferred = false } = scheduled;
+      const finished = await trial.run({ signal: stop, deadline, observer, wasDeferred });
+      if (finished.isDeferred === true && !stop.aborted) {
+        await finished[Symbol.asyncDispose]();
+        deferred.push({ ...scheduled, wasDeferred: true });
+        hooks.onDeferred?.(trial);
+        return undefined;
+      }
       const results = [finished, ...(finished.reruns ?? [])].map((result) => ({
         result,
         line: withAcceptance(result.line),
@@ -110,6 +107,10 @@ export async function fuzz(
       return undefined;
     }
   };
+  async function* runAll() {
+    yield* mapConcurrently(remaining(), plan.jobs, run);
+    yield* mapConcurrently(takeDeferred(), plan.jobs, run);
+  }
   const count = (line: TrialLine, isFromCorpus: boolean): void => {
     for (const signature of newSignatures(line)) found.add(signature);
     starts.add(line, isFromCorpus);
@@ -118,7 +119,7 @@ export async function fuzz(
     if (ended !== undefined) enough.abort();
   };
   try {
-    for await (const ran of mapConcurrently(remaining(), plan.jobs, run)) {
+    for await (const ran of runAll()) {
       if (ran === undefined) continue;
       const { isFromCorpus, results, wasCut } = ran;
       await using _ = ran.finished;
@@ -152,79 +153,4 @@ export async function fuzz(
 /** An interrupted trial counts if it has found a violation, or had already reached its verdict. */
 function isVoid(line: TrialLine): boolean {
   return violationsOf(line).length === 0 && missingVerdict(line) !== undefined;
-}
-
-function keyOf({ seed, features }: PlannedTrial): string {
-  return JSON.stringify([seed, features.toSorted()]);
-}
-
-/**
- * This shard's trials up to the end of the opening. A campaign must show what the user named, so the seeds that draw the rest of that
- * come before the opening, which may use up the time.
- */
-function scheduleHead(
-  source: TrialSource,
-  { firstSeed, lastSeed, shard: { index, count } }: LoopPlan,
-): { readonly head: readonly Scheduled[]; readonly nextSeed: number } {
-  const { first, corpus, opening = [] } = source;
-  const saved = new Set(corpus.map(keyOf));
-  const head: Scheduled[] = [
-    ...(first ? [{ trial: first, isFromCorpus: saved.has(keyOf(first)) }] : []),
-    ...corpus
-      .filter((trial, i) => i % count === index - 1 && keyOf(trial) !== (first && keyOf(first)))
-      .map((trial) => ({ trial, isFromCorpus: true })),
-  ];
-  let nextSeed = firstSeed + index - 1;
-  const lastEarlySeed = Math.min(lastSeed, nextSeed + (maxEarlySeeds - 1) * count);
-  const without = (names: readonly string[], trial: PlannedTrial | undefined): readonly string[] =>
-    names.filter((name) => ![...(trial?.faults ?? []), ...(trial?.features ?? [])].includes(name));
-  for (
-    let unopened = without(source.unopened ?? [], first);
-    unopened.length > 0 && nextSeed <= lastEarlySeed;
-    nextSeed += count
-  ) {
-    const trial = source.draw(nextSeed);
-    unopened = without(unopened, trial);
-    if (!head.some((each) => keyOf(each.trial) === keyOf(trial)))
-      head.push({ trial, isFromCorpus: false, isDrawn: true });
-  }
-  const unsaved = opening.filter((trial) => !saved.has(keyOf(trial)));
-  return { head: [...head, ...unsaved.map((trial) => ({ trial, isFromCorpus: false }))], nextSeed };
-}
-
-/** The plan must have a last seed. */
-export function allTrials(source: TrialSource, plan: LoopPlan): readonly PlannedTrial[] {
-  const { head, nextSeed } = scheduleHead(source, plan);
-  return [...schedule(source, plan, head, nextSeed)].map(({ trial }) => trial);
-}
-
-function* schedule(
-  source: TrialSource,
-  { lastSeed, shard: { count } }: LoopPlan,
-  head: readonly Scheduled[],
-  nextSeed: number,
-): Generator<Scheduled> {
-  const tried = new Set(head.map(({ trial }) => keyOf(trial)));
-  yield* head;
-  for (let seed = nextSeed; seed <= lastSeed; seed += count) {
-    const trial = source.draw(seed);
-    if (!tried.has(keyOf(trial))) yield { trial, isFromCorpus: false, isDrawn: true };
-  }
-}
-
-/** `unfinished` are the trials that were cut off, and then those that did not start. */
-function leftOut(
-  head: readonly Scheduled[],
-  unfinished: readonly Scheduled[],
-  nextSeed: number | undefined,
-  { lastSeed }: LoopPlan,
-): LeftOut {
-  const seed = unfinished.find(({ isDrawn }) => isDrawn)?.trial.seed ?? nextSeed;
-  const isUnfinished = (trial: PlannedTrial): boolean => unfinished.some((each) => each.trial === trial);
-  const trials = head.map(({ trial }) => trial);
-  return {
-    seed: seed !== undefined && seed <= lastSeed ? seed : undefined,
-    finished: trials.filter((trial) => !isUnfinished(trial)),
-    waiting: trials.filter((trial) => isUnfinished(trial) && trial.isNeeded?.() !== false),
-  };
 }

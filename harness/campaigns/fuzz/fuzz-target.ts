@@ -28,7 +28,7 @@ export interface FuzzTarget extends AsyncDisposable {
 
 export interface TrialSource {
   readonly timing?: SystemTiming;
-  /** The trial that measured the system, if it counts. It has ended, so its `run` resolves at once, and must be called. */
+  /** The trial that measured the system, if it counts. It has ended, so its first `run` resolves at once, and must be called. */
   readonly first?: PlannedTrial;
   /** This shard's trials of the opening that have not run yet. */
   readonly opening?: readonly PlannedTrial[];
@@ -65,6 +65,8 @@ export interface TrialControl {
   /** The end of the campaign's time. It cuts off the trial, unless that is overdue. */
   readonly deadline?: AbortSignal | undefined;
   readonly observer?: TrialObserver | undefined;
+  /** It runs again to settle a doubt about its recovery, and counts as overdue from its start. */
+  readonly wasDeferred?: boolean;
 }
 
 export interface TrialObserver {
@@ -84,6 +86,8 @@ export interface TrialResult {
   readonly line: TrialLine;
   /** Which of the store's functions ran. Only the simulator measures it. */
   readonly functions?: FunctionCoverage;
+  /** For how long no write had been acknowledged when it was stopped. Absent unless that is longer than an ordinary failover. */
+  readonly stalledMs?: number;
   /** Resolves to the path in the corpus. Absent if there is nothing to save. */
   readonly addToCorpus?: () => Promise<string>;
   /** Writes the run and its reports to a new directory. Absent if the trial left no run. */
@@ -94,4 +98,6 @@ export interface TrialResult {
 export interface FinishedTrial extends TrialResult, AsyncDisposable {
   /** Later runs of the same test that ended differently. Each counts as a trial of its own. */
   readonly reruns?: readonly TrialResult[];
+  /** It has stopped in doubt, without a new violation. It does not count, and must run again. */
+  readonly isDeferred?: boolean;
 }

@@ -1,11 +1,11 @@
 // Why a campaign with a last seed can never be valid. An open range may draw anything.
 
 import { plural } from '../../../checkers/plural.ts';
-import { allTrials } from './fuzz-loop.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
 import type { TrialSource } from './fuzz-target.ts';
 import { faultOf } from './store/search-space.ts';
 import type { CampaignPlan } from './trial-line.ts';
+import { allTrials } from './trial-schedule.ts';
 
 /** More seeds than this draw every named fault. */
 const maxDrawnSeeds = 50;

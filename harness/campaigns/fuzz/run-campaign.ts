@@ -139,6 +139,8 @@ export async function runCampaign(
         if (!hasRandomTrial && finished.length > 0) recorder.omissions.push(noRandomTrials);
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
+      onDeferred: (trial) =>
+        say(`${trialName(trial)} may have had more errors after its faults, so it will run again`),
       withAcceptance: (line) => withAcceptance(line, prepared),
       onInterrupted: (trial) => recorder.keepInterrupted(trial),
       async record(trial, ran, isFromCorpus) {

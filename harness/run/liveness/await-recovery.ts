@@ -3,6 +3,7 @@
 
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
+import { defined } from '../../core/defined.ts';
 import type { Node } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { logTail } from '../../core/process/process-log.ts';
@@ -13,8 +14,9 @@ import type { FaultOutcome } from '../nemesis/nemesis.ts';
 import type { JudgedRun } from '../verdict/excuse.ts';
 import type { Lap } from '../verdict/timeline.ts';
 import { shortfallOf, stalledWrite } from './compare-laps.ts';
-import { crashedReason, type LapSize } from './laps.ts';
+import { crashedReason, doubtReason, type LapSize } from './laps.ts';
 import { isOpen } from './lost-services.ts';
+import type { Tally } from './tally.ts';
 import { needsAnotherLap } from './weigh-laps.ts';
 
 const pollMs = 50;
@@ -37,6 +39,7 @@ interface Cluster {
   /** At least this many laps follow the timeout, unless a node is down or has exited. */
   readonly extraLaps: number;
   readonly samplesSmallRises?: boolean | undefined;
+  readonly background?: Tally | undefined;
   readonly judgedSoFar: () => JudgedRun;
   readonly facts: () => Pick<Lap, 'gone' | 'keepsCrashing'>;
   /** Whether a crash has already decided the run. An accepted one has not. */
@@ -45,8 +48,8 @@ interface Cluster {
 
 /** `observe` must receive every event of the history. */
 export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & { observe(op: Op): void } {
-  const { clock, timer, opTimeoutMs } = cluster;
-  const rule = cluster.samplesSmallRises ? {} : { acceptsUsualErrors: true };
+  const { clock, timer, opTimeoutMs, background } = cluster;
+  const rule = cluster.samplesSmallRises ? {} : { acceptsUsualErrors: true, ...defined({ background }) };
   const open = new Map<Process, number>();
   /** The calls of the current lap, and the index at which it began. */
   let calls = 0;
@@ -116,7 +119,10 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
 
     const { weighing, lost, isIncomplete, slowdowns } = shortfallOf({ ...lap, sampledLaps }, plan, timeline);
     if (weighing.wasClean && isIncomplete && !isOverdue) return again('some calls were left out', 0);
-    const notYet = again('not yet', weighing.silences.length > 0 ? pauseMs : Math.min(pauseMs, maxIdleMs));
+    const notYet = again(
+      weighing.isInDoubt ? doubtReason : 'not yet',
+      weighing.silences.length > 0 ? pauseMs : Math.min(pauseMs, maxIdleMs),
+    );
     const sample = { laps: sampledLaps, ms: ms - timeoutMs, callsPerLap: size.calls };
     if (needsAnotherLap(weighing, sample, traitsOf(plan.environment).hasVirtualTime))
       return weighing.wasClean ? again('confirming', Math.min(ms / 4, maxPauseMs)) : notYet;

@@ -53,7 +53,9 @@ export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Sho
   const samplesErrors = adds(plan, 'error-sample');
   const { hasVirtualTime } = traitsOf(plan.environment);
   const doubts = series.map((each) =>
-    lap.acceptsUsualErrors ? doubtsOf(each) : doubtsWithOpenRises(each, samplesErrors, hasVirtualTime),
+    lap.acceptsUsualErrors
+      ? doubtsOf(each, lap.background)
+      : doubtsWithOpenRises(each, samplesErrors, hasVirtualTime),
   );
   const weighing = weighLaps(doubts, {
     sampledLaps: lap.sampledLaps ?? 0,

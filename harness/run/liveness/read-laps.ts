@@ -38,11 +38,21 @@ export function countedCallsOf(
   plan: JudgedPlan,
   timeline: Timeline,
 ): readonly ReadCall[] {
+  const calls = readCalls(ops, plan, timeline);
+  const byError = groupBy(calls, ({ error }) => error);
+  return calls.map((each) =>
+    each.error !== undefined && byError.get(each.error)?.length === 1
+      ? { ...each, error: 'various errors' }
+      : each,
+  );
+}
+
+export function readCalls(ops: readonly Ended[], plan: JudgedPlan, timeline: Timeline): readonly ReadCall[] {
   const served = clientNodes(plan);
   const absences = findAbsentKeyErrors(timeline.history, plan);
   const isOfAbsence = (op: Ended): boolean =>
     absences.some(({ f, kind }) => f === op.f && kind === errorKind(op));
-  const calls = ops
+  return ops
     .filter(({ f }) => plan.lapCalls?.includes(f))
     .map((op) => ({
       op,
@@ -53,12 +63,6 @@ export function countedCallsOf(
       error: isAnswer(op) || isOfAbsence(op) ? undefined : errorKind(op),
       isInLap: op.isInLap,
     }));
-  const byError = groupBy(calls, ({ error }) => error);
-  return calls.map((each) =>
-    each.error !== undefined && byError.get(each.error)?.length === 1
-      ? { ...each, error: 'various errors' }
-      : each,
-  );
 }
 
 /** The laps up to this one, for each role. `calls` are the warm-up's and the healed ones. */

@@ -3,9 +3,10 @@
 // Until the recovery timeout, they can only acquit. If they have not, the laps after it are a fresh sample, which grows until it is
 // large enough. A warm-up has few calls, so that sample's errors are then compared, once, with as many laps of a control run.
 
-import { type LapSeries, minPooledLaps } from './lap-series.ts';
+import { type LapSeries, minPooledLaps, withUsualCalls } from './lap-series.ts';
 import { type Rise, risesOf } from './rises.ts';
 import { type Silence, type Silences, silencesOf } from './silences.ts';
+import type { Tally } from './tally.ts';
 import { usualErrorsOf } from './usual-errors.ts';
 
 /** With this many errors, a share is known to about a tenth of its size. */
@@ -19,8 +20,10 @@ export interface Doubts {
   readonly rises: readonly Rise[];
 }
 
-export function doubtsOf(series: LapSeries): Doubts {
-  const usualErrors = usualErrorsOf(series);
+/** `background` are the warm-ups of other runs. Their load may have been lighter, so the run's own warm-up can still acquit by itself. */
+export function doubtsOf(series: LapSeries, background?: Tally): Doubts {
+  const baselines = background === undefined ? [series] : [series, withUsualCalls(series, background)];
+  const usualErrors = baselines.flatMap(usualErrorsOf);
   return {
     silences: silencesOf(series, usualErrors),
     rises: risesOf(series).filter(({ error }) => !usualErrors.includes(error)),
@@ -44,6 +47,8 @@ export interface Weighing {
   readonly isSettled: boolean;
   /** The last lap had none of the errors in question. */
   readonly wasClean: boolean;
+  /** Every service answered in the last lap, but it had errors that may be chance. Only a large sample can tell. */
+  readonly isInDoubt: boolean;
   /** What stands against the system if the laps end here. */
   readonly silences: readonly Silence[];
   readonly rises: readonly Rise[];
@@ -65,10 +70,12 @@ export function weighLaps(roles: readonly Doubts[], circumstances: Circumstances
   const isMeasured = ({ error }: Rise): boolean =>
     standing.some((each) => each.error === error && (isAtLimit || each.share.errors >= enoughErrors));
   const hasEnough = rises.every(isMeasured) && silent.every(({ errors }) => errors >= enoughErrors);
+  const recent = rises.filter(({ isInLastLap }) => isInLastLap);
   return {
     hasPassed: silent.length === 0 && rises.length === 0,
     isSettled: proven.length > 0 || hasEnough,
-    wasClean: silent.length === 0 && !rises.some(({ isInLastLap }) => isInLastLap),
+    wasClean: silent.length === 0 && recent.length === 0,
+    isInDoubt: silent.length === 0 && recent.length > 0 && !rises.some(({ isProven }) => isProven),
     silences: proven.length > 0 ? proven : silences.flatMap(({ lasting }) => lasting),
     rises: proven.length > 0 ? standing.filter(({ isProven }) => isProven) : standing,
   };

@@ -78,6 +78,8 @@ export interface FaultContext {
   readonly steps?: StepWatch | undefined;
   /** The run continues after a healthy majority that serves nothing, so it need not prove that again. */
   readonly isMajorityStallKnown?: boolean;
+  /** A campaign's trial skips its remaining storms if the healed store acknowledges no write for this long. A test has all of them. */
+  readonly trialStallMs?: number;
   /** Shared by all faults of a run. During a storm, they act at once, and only its end waits for restarted nodes. */
   readonly storm?: { conditions?: Conditions | undefined; readonly restarted: Set<NodeName> };
   /** Also those outside the role that the fault sees. */

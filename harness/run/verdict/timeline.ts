@@ -10,6 +10,7 @@ import type { History } from '../../../checkers/history/history.ts';
 import { type Op } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import type { NodeName } from '../../core/environment.ts';
+import type { Tally } from '../liveness/tally.ts';
 import { slowDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import type { JudgedPlan, RecordedExit } from './recorded-facts.ts';
 
@@ -32,6 +33,8 @@ export interface Lap {
   readonly sampledLaps?: number;
   /** A usual error was sampled only if it had clearly risen. Absent in versions up to 0.8.0. */
   readonly acceptsUsualErrors?: boolean;
+  /** The calls of `--background-errors`. */
+  readonly background?: Tally;
   /** The recovery timeout, if the wait failed with this lap. */
   readonly timeoutMs?: number;
 }

@@ -14,15 +14,27 @@ interface Recorded {
   readonly plan: JudgedPlan;
 }
 
+/** A shorter wait may be an ordinary failover or restart. */
+const longWaitMs = 5_000;
+
 /** Such a trial is finished. A false alarm costs only time, and nodes that spin reach a limit in little simulated time. */
 export function isOverdue(trial: Recorded): boolean {
   const isRecovering = new Timeline(trial.history, trial.plan, []).indexOf('recovery') !== Infinity;
   return isRecovering || hasWaited(trial, 1_000);
 }
 
-/** If such a trial cannot be finished, its campaign is unknown. A shorter wait may be an ordinary failover or restart. */
+/** If such a trial cannot be finished, its campaign is unknown. */
 export function isLongOverdue(trial: Recorded): boolean {
-  return hasWaited(trial, 5_000);
+  return hasWaited(trial, longWaitMs);
+}
+
+/** For how long no write had been acknowledged when the trial was stopped, if that is long, and its clients were still writing. */
+export function longStallMs({ history, plan }: Recorded): number | undefined {
+  const timeline = new Timeline(history, plan, []);
+  const lastWriteAt = timeline.lastWriteAt(history.length);
+  if (lastWriteAt === -Infinity || timeline.indexOf('final') !== Infinity) return undefined;
+  const ms = (history.time(history.length - 1) - lastWriteAt) / nanosPerMs;
+  return ms >= longWaitMs ? ms : undefined;
 }
 
 /** Whether a healthy majority owes a write. A leader and a follower that are stuck may exchange messages as fast as they can. */

@@ -15,7 +15,8 @@ import type { Shard } from '../../runner/shard.ts';
 import { unpackStoreImages } from '../../simulation/store-images.ts';
 import { undrawnSizes } from '../cluster-sizes.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
-import type { FuzzTarget, TrialSource } from '../fuzz-target.ts';
+import type { FuzzTarget, PlannedTrial, TrialSource } from '../fuzz-target.ts';
+import { skippedOpening } from '../missed-opening.ts';
 import { registerOmissions } from '../register-omissions.ts';
 import { missingVerdict } from '../trial-checklist.ts';
 import { drawTest } from './draw-test.ts';
@@ -70,6 +71,7 @@ export async function storeTarget(
     system: example.summary.system.name,
   });
   trials.omissions.push(...leftOutOf(search, options, example.system));
+  if (!hasOpening(plan)) trials.omissions.push(skippedOpening(plan.firstSeed));
   return {
     system: example.summary.system.name,
     ...prebuiltImage(example.system),
@@ -173,14 +175,23 @@ async function openingOf(
     trial?.hasNewViolation === true ||
     (trial !== undefined && signal.aborted) ||
     (isOpened && trial?.isUnreadable === true) ||
-    (isWanted && trial !== undefined && missingVerdict(trial.line) === undefined);
+    (isWanted &&
+      trial !== undefined &&
+      (trial.isDeferred === true || missingVerdict(trial.line) === undefined));
   if (!counts) await trial?.[Symbol.asyncDispose]();
   const later = (of?: Shard) => (isOpened ? laterTests(search, of) : []);
   const opened = [test, ...later()].flatMap((each) => trials.planned(each).faults ?? []);
   return {
-    ...(counts && trial && { first: { ...trials.planned(measurement.test), run: async () => trial } }),
+    ...(counts && trial && { first: alreadyRun(trials.planned(measurement.test), trial) }),
     opening: [...(isWanted && !counts ? [test] : []), ...later(shard)].map((each) => trials.planned(each)),
     unopened: nemesis.filter((entry) => search.faults.includes(faultOf(entry)) && !opened.includes(entry)),
+  };
+}
+
+function alreadyRun(planned: PlannedTrial, trial: StoreTrial): PlannedTrial {
+  return {
+    ...planned,
+    run: async (control) => (control.wasDeferred === true ? planned.run(control) : trial),
   };
 }
 

@@ -38,9 +38,10 @@ import { missingVerdict, ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
 import { type CheckedTrial, checkTrial } from './check-trial.ts';
 import type { WatchedRun } from './measure-election.ts';
+import { longStallMs } from './overdue.ts';
 import type { TrialConfig } from './search-space.ts';
 import { isStalledAt, trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
-import { type Stop, timeWasUp } from './trial-stop.ts';
+import { type Stop, timeWasUp, wasInDoubt } from './trial-stop.ts';
 import { whyUnreadable } from './unreadable-store.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
@@ -199,14 +200,17 @@ async function trialOf(
   if (again !== undefined && run.verdict.conclusion !== 'violation' && !execution.isInvalid) return again;
   const reruns = again === undefined ? [] : [again, ...(again.reruns ?? [])];
   const { stopped } = execution;
+  const hasNewViolation = newSignatures.length > 0 || again?.hasNewViolation === true;
   const cause =
     run.verdict.conclusion === 'unknown' ? whyUnreadable(run, await readStatusLines(directory)) : undefined;
   return {
     line: { ...line, ...outcomeOf(run, execution, repeats), ...defined({ note: cause, cause }) },
     isUnreadable: cause !== undefined,
     isOutOfTime: stopped?.reason === timeWasUp && !isStalledAt(stopped, run),
+    isDeferred: stopped?.reason === wasInDoubt && !hasNewViolation,
+    ...defined({ stalledMs: longStallMs(run) }),
     reruns: reruns.filter((each) => each.line.finding?.kind === 'violation'),
-    hasNewViolation: newSignatures.length > 0 || again?.hasNewViolation === true,
+    hasNewViolation,
     ...(run.verdict.conclusion === 'harness-failure' && defined({ problem: run.problems[0] })),
     saveRun,
     addToCorpus,

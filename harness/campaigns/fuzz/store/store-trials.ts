@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
+import { tallyBackground } from '../../../run/liveness/background-errors.ts';
 import { isWrongResult } from '../../runner/attempt.ts';
 import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';
@@ -19,6 +20,7 @@ import { pointlessWithoutDisk } from './searched-faults.ts';
 import { runStoreTrial, type StoreTrial, type TrialExecutor } from './store-trial.ts';
 import { withNamedTargets } from './trial-coverage.ts';
 import { UnreadableTrials } from './unreadable-store.ts';
+import { WarmUpPool, withOnlyLaps } from './warm-up-pool.ts';
 
 interface Setup {
   /** The system's name. */
@@ -43,6 +45,7 @@ export class StoreTrials {
   readonly #reached = new Map<string, number>();
   /** The faults that were dropped because the environment cannot inject them. */
   readonly #impossible = new Set<string>();
+  readonly #warmUps = new WarmUpPool();
   #hasServed = false;
 
   constructor(search: OpeningSearch, setup: Setup) {
@@ -73,7 +76,10 @@ export class StoreTrials {
       faults: (config.nemesis ?? []).flatMap((entry) => [entry, faultOf(entry)]),
       ...defined({ opening: parts, lengthMs }),
       isNeeded: () => this.#possibleTest(test) !== undefined && (!isOptional || aimsAt.some(isRare)),
-      run: (control) => this.#runPossible(this.#possibleTest(test) ?? test, control),
+      run: (control) =>
+        control.wasDeferred === true
+          ? this.#settle(this.#possibleTest(test) ?? test, control)
+          : this.#runPossible(this.#possibleTest(test) ?? test, control),
     };
   }
 
@@ -81,6 +87,14 @@ export class StoreTrials {
   #possibleTest(test: StoreTest): StoreTest | undefined {
     const isPossible = (test.config.nemesis ?? []).every((entry) => !this.#impossible.has(faultOf(entry)));
     return isPossible ? test : replanTest(this.search, test, this.#setup.plan.shard);
+  }
+
+  /** Most doubts come from a warm-up that missed a rare error. A few laps without faults show that far sooner than a control run. */
+  async #settle(test: StoreTest, control: TrialControl): Promise<StoreTrial> {
+    const withoutFaults = await this.run({ config: withOnlyLaps(test.config) }, control);
+    if (withoutFaults.hasNewViolation === true) return withoutFaults;
+    await withoutFaults[Symbol.asyncDispose]();
+    return this.run(test, control);
   }
 
   async #runPossible(test: StoreTest, control: TrialControl): Promise<StoreTrial> {
@@ -106,10 +120,14 @@ export class StoreTrials {
     const onChecked = (line: TrialLine): void => {
       if (!this.#mayBeFailedStart(line)) control.observer?.onChecked(namedLine(line));
     };
-    const trial = await this.#execute(continuingAfterKnown(config, system, expected, this.#found), {
+    const informed = this.#warmUps.applyTo(continuingAfterKnown(config, system, expected, this.#found));
+    const trial = await this.#execute(informed, {
       ...control,
       observer: control.observer && { ...control.observer, onChecked },
     });
+    const saved = await trial.readRun?.();
+    if (saved !== undefined) this.#warmUps.add(config, tallyBackground(saved));
+    if (trial.isDeferred === true) return { ...trial, line: namedLine(trial.line) };
     this.unreadable.add(trial.line, trial.isUnreadable === true);
     // A fixed range of seeds draws the same trials whatever it finds.
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);

@@ -2,10 +2,15 @@
 
 import { addAbortListener } from 'node:events';
 import { readSavedRun } from '../../../run/run-directory/read-run.ts';
+import { readActivity } from '../../../terminal/activity-file.ts';
+import { samplingLabel } from '../../../terminal/run-status.ts';
 import type { TrialControl } from '../fuzz-target.ts';
 import { isOverdue } from './overdue.ts';
 
 export const timeWasUp = "stopped when the campaign's time was up";
+export const wasInDoubt = 'stopped to be settled later';
+
+const doubtPollMs = 200;
 
 export interface Stop {
   readonly reason: string;
@@ -22,9 +27,11 @@ export class TrialStop implements Disposable {
   readonly #observer: TrialControl['observer'];
   readonly #listener: Disposable | undefined;
   #locate = (): string | undefined => undefined;
-  #state: 'running' | 'overdue' | 'ended' = 'running';
+  #state: 'running' | 'overdue' | 'ended';
+  #doubtTimer: NodeJS.Timeout | undefined;
 
-  constructor({ signal, deadline, observer }: TrialControl) {
+  constructor({ signal, deadline, observer, wasDeferred }: TrialControl) {
+    this.#state = wasDeferred === true ? 'overdue' : 'running';
     this.signal = AbortSignal.any([signal, this.#limit.signal]);
     this.#observer = observer;
     this.#listener = deadline && addAbortListener(deadline, () => void this.unlessOverdue(timeWasUp));
@@ -46,6 +53,13 @@ export class TrialStop implements Disposable {
     this.#observer?.onOverdue();
   }
 
+  /** Stops the trial once it begins to measure an error rate, which can take ten times as long as its faults did. */
+  whenInDoubt(): void {
+    this.#doubtTimer = setInterval(() => {
+      if (readActivity(this.#locate())?.startsWith(samplingLabel) === true) this.now(wasInDoubt, true);
+    }, doubtPollMs);
+  }
+
   now(reason: string, wasHealthy = false): void {
     this.stopped ??= { reason, wasHealthy };
     this.#limit.abort();
@@ -53,6 +67,7 @@ export class TrialStop implements Disposable {
 
   [Symbol.dispose](): void {
     this.#state = 'ended';
+    clearInterval(this.#doubtTimer);
     this.#listener?.[Symbol.dispose]();
   }
 }

@@ -33,6 +33,8 @@ export interface StormOptions {
   readonly electionMs: number;
   /** How long a healthy majority may take for a write. */
   readonly majorityTimeoutMs: number;
+  /** If that wait runs out, how long the healed store may take for a write before the storms end. Undefined if they never end early. */
+  readonly maxStallMs?: number | undefined;
   readonly steps: StepWatch | undefined;
   readonly stream: Stream;
   /** Nanoseconds since the start of the run. The last storm still gets its test of liveness after it. */
@@ -155,13 +157,27 @@ function afterProgress(goOn: OpGenerator, options: StormOptions, storm: Storm, s
 function aftermath(options: StormOptions, storm: Storm, last: Strike): OpGenerator {
   const { unused } = having(storm.arsenal, last.faults);
   const wasInVain = storm.owed.length > 0 && unused.length === storm.owed.length;
-  return phases(
-    sequence([...last.calls, ...cutFromOtherRoles(options, last), ...storm.heals, { f: stopStorm }]),
-    afterWrite(options.majorityTimeoutMs, () => none),
-    sequence(replace(last, {}).calls),
+  const next = phases(
     sleep(Math.ceil(options.electionMs / 4)),
     wasInVain ? none : stormFrom(options, storm.number + 1, unused),
   );
+  const { majorityTimeoutMs } = options;
+  // A run that has not used all of its faults would be unknown.
+  const maxStallMs = unused.length === 0 ? options.maxStallMs : undefined;
+  return phases(
+    sequence([...last.calls, ...cutFromOtherRoles(options, last), ...storm.heals, { f: stopStorm }]),
+    afterWrite(majorityTimeoutMs, (waitedMs) =>
+      phases(
+        sequence(replace(last, {}).calls),
+        waitedMs < majorityTimeoutMs || maxStallMs === undefined ? next : unlessStalled(next, maxStallMs),
+      ),
+    ),
+  );
+}
+
+/** Further strikes would only put off the verdict on a store that serves nothing. */
+function unlessStalled(next: OpGenerator, maxStallMs: number): OpGenerator {
+  return afterWrite(maxStallMs, (waitedMs) => (waitedMs < maxStallMs ? next : none));
 }
 
 function having(arsenal: Arsenal, used: readonly string[]): Arsenal {

@@ -20,7 +20,7 @@ import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } fr
 import { awaitReady } from '../process/start-process.ts';
 import { parseConditions, startStorm, stopStorm, stormFault } from './conditions.ts';
 import { faultsOfStorm, maySyncLater } from './storm-faults.ts';
-import { stormSchedule } from './storm-schedule.ts';
+import { type StormOptions, stormSchedule } from './storm-schedule.ts';
 import { afterWrite } from './waits.ts';
 
 const description: FaultDescription = {
@@ -61,7 +61,7 @@ function make(context: FaultContext): Fault {
         allNodes: context.allNodes ?? nodeNames(context.environment),
         faults,
         electionMs,
-        majorityTimeoutMs: majorityTimeoutMs(context, electionMs),
+        ...waitsOf(context, electionMs),
         steps: context.steps,
         stream: context.stream.fork('nemesis/storm'),
         endsAt: time + lengthMs * nanosPerMs,
@@ -106,14 +106,18 @@ async function awaitRestarted(context: FaultContext, signal: AbortSignal): Promi
   await Promise.all(starting.map((node) => awaitReady(node, context, signal)));
 }
 
-function majorityTimeoutMs(
-  { system, recoveryTimeoutMs, isMajorityStallKnown }: FaultContext,
+/** If a majority that owes a write has not served, the trial already has its verdict. */
+function waitsOf(
+  { system, recoveryTimeoutMs, isMajorityStallKnown, trialStallMs }: FaultContext,
   electionMs: number,
-): number {
+): Pick<StormOptions, 'majorityTimeoutMs' | 'maxStallMs'> {
   const isOwed = roleTraitsOf(system).availableWithMajority === true && recoveryTimeoutMs !== undefined;
-  return isOwed && !isMajorityStallKnown
-    ? majorityWaitMs(recoveryTimeoutMs)
-    : maxWaitInElections * electionMs;
+  if (!isOwed || isMajorityStallKnown)
+    return { majorityTimeoutMs: maxWaitInElections * electionMs, maxStallMs: trialStallMs };
+  return {
+    majorityTimeoutMs: majorityWaitMs(recoveryTimeoutMs),
+    maxStallMs: trialStallMs === undefined ? undefined : 0,
+  };
 }
 
 /** It is the user's interval, or else the time that the others take for a write while the leader is cut off. */

@@ -1,0 +1,51 @@
+// Collects what a campaign's trials saw without faults, for the trials after them. Pure.
+//
+// Errors depend on the load: a store may have no timeout at 40 calls a second, and one in seven at 240. A trial therefore gets only the
+// errors of loads that were no heavier than its own, and none of the warm-ups without errors, which would only dilute them.
+
+import { defined } from '../../../core/defined.ts';
+import { concurrencyOf } from '../../../plan/flags/concurrency.ts';
+import { settings } from '../../../plan/settings/settings.ts';
+import { formatBackground } from '../../../run/liveness/background-errors.ts';
+import { pooled, shareOf, type Tally } from '../../../run/liveness/tally.ts';
+import { nodeCount, type TrialConfig } from './search-space.ts';
+
+export class WarmUpPool {
+  /** A trial that runs again repeats its warm-up, which counts only once. */
+  readonly #byTrial = new Map<string, { readonly config: TrialConfig; readonly tally: Tally }>();
+
+  add(config: TrialConfig, tally: Tally): void {
+    const trial = JSON.stringify([config.seed, config.workload, config.nemesis]);
+    if (shareOf(tally).errors > 0) this.#byTrial.set(trial, { config, tally });
+  }
+
+  /** The same test, with the errors that it may have without any fault. */
+  applyTo(config: TrialConfig): TrialConfig {
+    const comparable = [...this.#byTrial.values()].filter((each) => isNoHeavier(each.config, config));
+    const backgroundErrors = formatBackground(pooled(comparable.map(({ tally }) => tally)));
+    return { ...config, ...defined({ backgroundErrors }) };
+  }
+}
+
+/** A run with the load of this test, no faults, and closing laps until the recovery timeout, which come to about a dozen. */
+export function withOnlyLaps(config: TrialConfig): TrialConfig {
+  const { faultCalls: _calls, largeValueBytes: _bytes, ...rest } = config;
+  const { warmUpMs = 0 } = config;
+  return { ...rest, nemesis: ['none'], warmUpMs, timeLimitMs: warmUpMs + 1, extraLaps: 1 };
+}
+
+function isNoHeavier(earlier: TrialConfig, later: TrialConfig): boolean {
+  const [a, b] = [loadOf(earlier), loadOf(later)];
+  const isSameTest = earlier.workload === later.workload && earlier.settings === later.settings;
+  return isSameTest && a.rate <= b.rate && a.clients <= b.clients && a.opTimeoutMs >= b.opTimeoutMs;
+}
+
+function loadOf(config: TrialConfig): { rate: number; clients: number; opTimeoutMs: number } {
+  const {
+    rate = settings.rate.default,
+    concurrency = settings.concurrency.default,
+    opTimeoutMs = settings.opTimeoutMs.default,
+    nodes = 3,
+  } = config;
+  return { rate, opTimeoutMs, clients: concurrencyOf(String(concurrency), nodeCount(nodes)) };
+}
