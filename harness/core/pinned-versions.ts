@@ -34,6 +34,11 @@ export function parsePin(value: unknown): PinnedVersion | undefined {
   return findVersion(pinnedVersions, value);
 }
 
+/** Whether a test that was written for `version` has this pin or a later one. */
+export function hasPin(version: string | undefined, pin: PinnedVersion): boolean {
+  return pinnedVersions.slice(pinnedVersions.indexOf(pin)).some((each) => each === version);
+}
+
 /** A clause without its subject if the value is a version after this release, and otherwise `undefined`. */
 export function findNewerPin(value: unknown): string | undefined {
   const [major, minor] = releaseOf(value) ?? [0, 0];

@@ -10,6 +10,8 @@ import { Poll } from './poll.ts';
 export interface ElectionHabits {
   /** The nodes that ever campaign or grant a vote, each with the time at which it first does. The others may be learners. */
   readonly voters: ReadonlyMap<string, number>;
+  /** Those of them that campaign, each with the time at which it first does. */
+  readonly candidates: ReadonlyMap<string, number>;
   /** Voters record the votes that they send. */
   readonly showsSentVotes: boolean;
   /** Candidates may ask twice, and nothing marks the first round as a pre-vote. */
@@ -40,6 +42,7 @@ interface NodeState {
 
 export class ElectionSurvey {
   readonly #voters = new Map<string, number>();
+  readonly #candidates = new Map<string, number>();
   readonly #nodes = new DefaultMap<string, NodeState>(() => ({
     campaigns: new DefaultMap<number, Campaign>(() => ({})),
   }));
@@ -82,7 +85,8 @@ export class ElectionSurvey {
   ): void {
     this.#marksRequests ||= isPreVote === true;
     if (kind === 'receive') return;
-    this.#addVoter(node, time);
+    addFirst(this.#voters, node, time);
+    addFirst(this.#candidates, node, time);
     if (isPreVote) {
       state.preVoteTerm = term;
       return;
@@ -99,11 +103,7 @@ export class ElectionSurvey {
   #addReply({ kind, node, peer, time }: Transfer, { granted, isPreVote }: VoteReply): void {
     this.#marksReplies ||= isPreVote === true;
     this.#showsSentVotes ||= kind === 'send';
-    if (granted) for (const each of [node, peer]) this.#addVoter(each, time);
-  }
-
-  #addVoter(node: string, time: number): void {
-    if (!this.#voters.has(node)) this.#voters.set(node, time);
+    if (granted) for (const each of [node, peer]) addFirst(this.#voters, each, time);
   }
 
   #addAppend({ term, prev }: Append, { campaigns }: NodeState): void {
@@ -127,6 +127,7 @@ export class ElectionSurvey {
     const mixesRounds = hasUnmarkedPreVotes && !this.#showsSentVotes;
     return {
       voters: this.#voters,
+      candidates: this.#candidates,
       showsSentVotes: this.#showsSentVotes,
       hasUnmarkedPreVotes,
       hasUnmarkedPreVoteReplies: this.#marksRequests && !this.#marksReplies,
@@ -145,4 +146,8 @@ export class ElectionSurvey {
         if (inheritedIndex >= lastIndex) poll.add(inheritedIndex > lastIndex);
     return poll;
   }
+}
+
+function addFirst(times: Map<string, number>, node: string, time: number): void {
+  if (!times.has(node)) times.set(node, time);
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { network } from '../cluster.fixture.ts';
+import { learnerDoubt } from '../rules/knowledge.ts';
 import type { RequestedChange } from './requested-change.ts';
 
 const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -50,8 +51,8 @@ function fiveNodes(votersOnly = false, firstVotes = all.length) {
     },
     /** A vote that comes too late to matter. */
     voteLate: (voter: string) => nodes.send(voter, leader, { term, voteGranted: true }),
-    findings: () => nodes.findings({ requestedChanges }),
-    rules: () => nodes.rules({ requestedChanges }),
+    findings: (presumesVoters = false) => nodes.findings({ requestedChanges, presumesVoters }),
+    rules: (presumesVoters = false) => nodes.rules({ requestedChanges, presumesVoters }),
   };
   cluster.elect(all, firstVotes);
   return cluster;
@@ -139,22 +140,71 @@ describe('a requested change', () => {
     c.commit(all);
   }
 
-  it('does not excuse an earlier leader that had only its own vote', () => {
+  const ownVote = [{ fact: 'n1 led term 1 with only its own vote' }];
+
+  it.each([
+    ['refuse', []],
+    ['grant', all.slice(1)],
+  ])('may promote the learners of a single voter, which %s their votes', (_, lateVoters) => {
     const c = fiveNodes(false, 1);
+    c.commit(['n1']);
+    lateVoters.forEach(c.voteLate);
     c.commit(all);
     replaceAll(c);
-    expect(c.findings().breaches).toMatchObject([{ fact: 'n1 led term 1 with only its own vote' }]);
+    const { breaches, doubts } = c.findings();
+    expect(breaches).toEqual([]);
+    expect(doubts).toContainEqual({ what: learnerDoubt, why: expect.stringContaining("faultline: '0.10'") });
+    expect(c.findings(true).breaches.slice(0, 1)).toMatchObject(ownVote);
+  });
+
+  it('does not excuse an earlier leader that had only its own vote, and asks only voters', () => {
+    const c = fiveNodes(true, 1);
+    c.commit(all);
+    replaceAll(c);
+    expect(c.findings().breaches).toMatchObject(ownVote);
+  });
+
+  it('does not excuse an earlier leader that had only its own vote, if another node campaigns before it', () => {
+    const c = fiveNodes(false, 1);
+    c.commit(all);
+    c.elect(all.toReversed());
+    c.commit(all);
+    c.elect(all);
+    replaceAll(c);
+    expect(c.findings().breaches).toMatchObject(ownVote);
+  });
+
+  it('may promote a node that it does not name', () => {
+    const c = fiveNodes(false, 1);
+    c.commit(all);
+    c.request('n2', all);
+    c.elect(all.toReversed());
+    c.commit(all);
+    c.elect(all);
+    replaceAll(c);
+    expect(c.rules()).toEqual([]);
   });
 
   it.each([
     ['had voted before', all.slice(2), ['leader-without-majority']],
-    ['may have been learners', [], []],
-  ])('of nodes that %s leaves an earlier election by two with %j', (_, lateVoters, rules) => {
-    const c = fiveNodes(false, 2);
+    ['had not voted', [], []],
+  ])(
+    'of nodes that %s leaves an earlier election by two with %j, if voters are presumed',
+    (_, lateVoters, rules) => {
+      const c = fiveNodes(false, 2);
+      c.commit(all);
+      lateVoters.forEach(c.voteLate);
+      replaceAll(c);
+      expect(c.rules(true)).toEqual(rules);
+      expect(c.rules()).toEqual([]);
+    },
+  );
+
+  it('casts no doubt on an earlier election by a majority of all nodes', () => {
+    const c = fiveNodes(false, 3);
     c.commit(all);
-    lateVoters.forEach(c.voteLate);
     replaceAll(c);
-    expect(c.rules()).toEqual(rules);
+    expect(c.findings().doubts.map(({ what }) => what)).not.toContain(learnerDoubt);
   });
 
   it('may leave one voter among learners that were asked for votes', () => {
@@ -164,7 +214,7 @@ describe('a requested change', () => {
     c.elect(['n1']);
     c.commit(['n1']);
     replaceAll(c);
-    expect(c.rules()).toEqual([]);
+    expect(c.rules(true)).toEqual([]);
   });
 
   it('does not excuse an earlier commit', () => {

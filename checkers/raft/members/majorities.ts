@@ -32,11 +32,12 @@ const minSelfMadeSize = 2;
 export class Majorities {
   /** Nothing suggests a change, except that some entries were not read. */
   readonly doubtsOnlyUnreadEntries: boolean;
-  readonly #voters = new Voters();
+  readonly #voters: Voters;
+  readonly #presumesVoters: boolean;
   readonly #everVoting: ReadonlySet<string>;
   /** The store changes its members unasked after the cluster has started, or may have in entries that were not read. */
   readonly #changesItself: boolean;
-  /** They vote only after a request may have replaced them, so they may have begun as learners. */
+  /** A request may have promoted them, so they may have begun as learners. */
   readonly #promotable: ReadonlySet<string>;
   /** The changes that are still to come, last first. */
   readonly #requested: RequestedChange[];
@@ -49,16 +50,16 @@ export class Majorities {
   #latestTerm = -Infinity;
   #firstVoterCount: number | undefined;
 
-  constructor({ voters, loggedChanges }: Dialect, requested: readonly RequestedChange[]) {
+  /** For `presumesVoters`, see `Circumstances`. */
+  constructor(dialect: Dialect, requested: readonly RequestedChange[], presumesVoters: boolean) {
+    const { voters, loggedChanges } = dialect;
     const unasked = loggedChanges.filter(
       ({ time }) => time === undefined || !requested.some((change) => isKnownToCover(change, time)),
     );
     this.doubtsOnlyUnreadEntries = requested.length === 0 && unasked.length > 0 && unasked.every(isUnread);
-    this.#promotable = new Set(
-      requested.flatMap(({ from, targets }) =>
-        targets.filter((node) => from <= (voters.get(node) ?? Infinity)),
-      ),
-    );
+    this.#presumesVoters = presumesVoters;
+    this.#promotable = promotableNodes(dialect, requested, presumesVoters);
+    this.#voters = new Voters(presumesVoters || requested.every(({ targets }) => targets.length === 0));
     this.#everVoting = new Set(voters.keys());
     this.#changesItself = unasked.some(({ time = 0 }) => time >= 0);
     this.#logged = (this.#changesItself ? loggedChanges : unasked).toReversed();
@@ -189,6 +190,13 @@ export class Majorities {
     return count >= majorityOf(possible.length);
   }
 
+  /** Before any change, whether so many votes are too few unless some nodes that the leader has asked are learners. */
+  needsLearners(count: number, { leader, term }: Mandate): boolean {
+    const asked = [...(this.candidacyOf(leader, term)?.asked ?? [])];
+    const possible = asked.filter((node) => this.#everVoting.has(node));
+    return !this.#voters.haveChanged && count < majorityOf(possible.length);
+  }
+
   /** Whether so many nodes would be a majority after the removal of one voter. */
   isEnoughAfterRemoval(count: number, { term }: Mandate): boolean {
     return count >= minSelfMadeSize && 2 * count === this.#voters.confirmedIn(term).length;
@@ -199,7 +207,8 @@ export class Majorities {
     const confirmed = isCurrent ? this.#voters.confirmedIn(mandate.term).length : 0;
     // The node that joined last may be missing from this leader's configuration.
     const hasGrown = confirmed > (this.#firstVoterCount ?? 0);
-    const minSize = Math.min(mandate.voters.length, minSelfMadeSize);
+    const hasMinSize = this.#presumesVoters || this.#voters.haveChanged || this.#logged.length > 0;
+    const minSize = hasMinSize ? Math.min(mandate.voters.length, minSelfMadeSize) : 0;
     const quorum = Math.min(this.#quorumOf(confirmed), majorityOf(confirmed - Number(hasGrown)));
     mandate.quorum = Math.max(quorum, majorityOf(minSize));
   }
@@ -216,6 +225,22 @@ export class Majorities {
   #quorumOf(voterCount: number): number {
     return this.#changesItself ? jointMajorityOf(voterCount) : majorityOf(voterCount);
   }
+}
+
+/** A learner may be asked for its vote, and may grant it. Only a campaign before any request proves that a node began as a voter. */
+function promotableNodes(
+  { voters, candidates }: Dialect,
+  requested: readonly RequestedChange[],
+  presumesVoters: boolean,
+): ReadonlySet<string> {
+  const firstRequestAt = requested[0]?.from ?? Infinity;
+  const beganAsVoter = (node: string, namedAt: number): boolean =>
+    presumesVoters
+      ? (voters.get(node) ?? Infinity) < namedAt
+      : (candidates.get(node) ?? Infinity) < firstRequestAt;
+  return new Set(
+    requested.flatMap(({ from, targets }) => targets.filter((node) => !beganAsVoter(node, from))),
+  );
 }
 
 function isUnread({ time }: LoggedChange): boolean {

@@ -147,6 +147,7 @@ export class ElectionRules {
       return ofRivals;
     }
     if (votes >= quorum) {
+      if (dialect.showsVotes) this.#knowledge.doubtLearners(reign, maxVotes);
       if (quorum > 1) this.#knowledge.countMajority('leader-without-majority', reign, votes);
       else if (votes > 1) doubts.set('some elections', 'the members may have changed');
       const needsOwnVote = quorum > 1 && maxVotes === quorum;

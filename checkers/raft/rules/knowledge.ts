@@ -15,6 +15,11 @@ export interface Circumstances {
   /** By node, the time from which it may restart without its state. */
   readonly stateLostAt: ReadonlyMap<string, number>;
   readonly requestedChanges: readonly RequestedChange[];
+  /**
+   * Before the first requested change, a candidate that asks others needs a second vote, and a node that has granted one before a
+   * request names it is a voter. That is false for a store that starts with learners and asks them, so the test must opt in.
+   */
+  readonly presumesVoters?: boolean;
   /** Infinity if the run had no faults. */
   readonly firstFaultAt: number;
   /** In order of time. */
@@ -65,6 +70,9 @@ export function finding(
 /** A breach, unless an entry that was not read explains it. */
 export const minorityDoubt = 'a decision by a minority';
 
+/** A breach, unless the leader has asked learners. */
+export const learnerDoubt = 'an election by a minority of the nodes that were asked';
+
 export class Knowledge {
   readonly dialect: Dialect;
   readonly source: RaftRecording['source'];
@@ -91,11 +99,12 @@ export class Knowledge {
     this.dialect = dialect;
     this.source = source;
     this.circumstances = circumstances;
-    const { requestedChanges } = circumstances;
+    const { requestedChanges, presumesVoters = false } = circumstances;
     const hasTimes = source === 'network' || requestedChanges.length === 0;
     this.#majorities = new Majorities(
       dialect,
       hasTimes ? requestedChanges : [asEndlessChange(requestedChanges)],
+      presumesVoters,
     );
   }
 
@@ -201,6 +210,17 @@ export class Knowledge {
         `${reign.leader} had only ${nodeCount} nodes on its side in term ${reign.term}, but an unread entry may have changed the members`,
       );
     else this.doubts.set('the exact size of a majority', 'the members may have changed');
+  }
+
+  /** For an election that breaks no rule, and had at most so many votes. */
+  doubtLearners(reign: Reign, votes: number): void {
+    if (this.doubts.has(learnerDoubt) || !this.#majorities.needsLearners(votes, reign)) return;
+    const count = votes === 1 ? 'only its own vote' : `${votes} votes`;
+    const pin = votes === 1 && !this.circumstances.presumesVoters ? "pin `faultline: '0.10'`, or " : '';
+    this.doubts.set(
+      learnerDoubt,
+      `${reign.leader} led term ${reign.term} with ${count}, which is correct only if it asked learners; if the store never does, ${pin}add \`votersOnly: true\` to its vote requests in \`raftMessage\`, which makes this a violation`,
+    );
   }
 
   /** Whether the leader may have committed this index with so few copies under a removal that no message shows. */

@@ -4,6 +4,7 @@ import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import type { FaultCall } from '../../../checkers/faults/fault-spans.ts';
 import type { Circumstances } from '../../../checkers/raft/rules/knowledge.ts';
 import type { NodeName } from '../../core/environment.ts';
+import { hasPin } from '../../core/pinned-versions.ts';
 import { faultNames } from '../nemesis/registry.ts';
 import { isWait } from '../nemesis/waits.ts';
 import { isSample, type StatusLine } from '../status/status-file.ts';
@@ -28,6 +29,7 @@ export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine
   return {
     stateLostAt,
     requestedChanges: requestedChangesOf(timeline.history, changeCalls, plan.nodes),
+    presumesVoters: hasPin(plan.writtenFor, '0.10'),
     firstFaultAt: firstFault === undefined ? Infinity : timeOf(firstFault),
     commitSamples: statusLines
       .filter(isSample)

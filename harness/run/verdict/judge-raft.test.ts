@@ -4,6 +4,7 @@ import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { checkRaft } from '../../../checkers/raft/check-raft.ts';
 import { cluster, network } from '../../../checkers/raft/cluster.fixture.ts';
 import { raftOmissions, withoutCheckedRules } from '../../campaigns/fuzz/raft-omissions.ts';
+import { circumstancesOf } from '../raft/circumstances.ts';
 import type { JudgedRun } from './excuse.ts';
 import { levelOf } from './excuses.ts';
 import { judgeRaft } from './judge-raft.ts';
@@ -75,6 +76,27 @@ it('blames no adapter for a recording that ended before the first append, and ke
   const broken = cluster();
   for (const candidate of ['n1', 'n3']) broken.ask(candidate, 'n2', 2, [1, 1]);
   expect(judgeRaft(broken.findings(), run).judgement?.result.validity).toBe('invalid');
+});
+
+it.each([
+  [undefined, 'valid', ['warning']],
+  ['0.7', 'valid', ['warning']],
+  ['0.8', 'valid', ['warning']],
+  ['0.10', 'invalid', []],
+])('with the version %s, a single voter that asks its learners is %s', (writtenFor, validity, levels) => {
+  const c = network();
+  const learners = ['n2', 'n3'];
+  for (const node of learners) c.ask('n1', node, 1, [0, 0], false);
+  for (const node of learners) c.append('n1', node, 1, [0, 0], [1]);
+  const requestedChanges = [{ from: c.events.length, targets: learners }];
+  for (const node of learners) c.ask('n1', node, 2, [1, 1]);
+  const run = {
+    plan: { writtenFor, faults: [], nodes: [] },
+    timeline: { calls: [] },
+  } as unknown as JudgedRun;
+  const { result, excused = [] } = judge(c.findings({ ...circumstancesOf(run), requestedChanges }));
+  expect(result.validity).toBe(validity);
+  expect(excused.filter(({ reason }) => reason.includes('votersOnly')).map(levelOf)).toEqual(levels);
 });
 
 it('says where checking ended', () => {

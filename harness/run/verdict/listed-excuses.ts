@@ -239,9 +239,9 @@ export const idleRaftRules = {
   },
 } as const satisfies Excuse;
 
-/** These need attention: the check was cut short, messages were not understood, pre-votes have no mark, or entries may be lost or differ. */
+/** These need attention: the check was cut short, messages were not understood, pre-votes have no mark, a minority may have decided, or entries may be lost or differ. */
 const wideRaftDoubts =
-  /for (?:the messages|single votes|a decision by a minority|a possible loss|the commands)/;
+  /for (?:the messages|single votes|(?:a decision|an election) by a minority|a possible loss|the commands)/;
 
 export const raftDoubt = {
   id: 'raft-doubt',

@@ -34,6 +34,7 @@ export function checkExecution(execution: Execution, spelling: Spelling, damage?
     {
       stateLostAt: new Map(),
       requestedChanges: execution.requestedChanges.map(inNanoseconds),
+      presumesVoters: true,
       firstFaultAt: 0,
       commitSamples: [],
     },
