@@ -108,7 +108,9 @@ async function ignoresLateRefusals(cluster: CheckedCluster): Promise<void> {
     const message = raftMessageOf(frame);
     if (message?.kind === 'refused') return { delayUs: ++refusals % 2 === 0 ? 20_000 : 120_000 };
     const hasEntries = to === follower && message?.kind === 'append' && message.entries.length > 0;
-    return hasEntries && ++appends % 4 === 0 ? { delayUs: 10_000 } : 'pass';
+    if (!hasEntries || ++appends % 4 !== 0) return 'pass';
+    // A heartbeat overtakes the longer delay, however slowly the leader sends its entries.
+    return { delayUs: appends % 20 === 0 ? 70_000 : 10_000 };
   };
   for (let n = 0; n < 60; n++) await cluster.fill(1);
   await ensureAllStay(cluster);
