@@ -98,6 +98,9 @@ export class Server {
           : this.#running.peerIdentity.admit(from, identity),
       metJoin: (peer) => this.#running?.peerIdentity.metJoin(peer) ?? 0,
       onFrame: (from, frame) => this.#onFrame(from, frame),
+      onStranger: (node) => {
+        for (const peer of this.#peers.nodes) this.#transport.send(peer, { kind: 'locate', node });
+      },
     });
     this.#peers = new PeerList({
       id: options.id,
@@ -274,6 +277,15 @@ export class Server {
         return;
       case 'turned-away':
         peerIdentity.onTurnedAway(from, frame);
+        return;
+      case 'locate': {
+        const { node } = frame;
+        const address = this.#peers.addressOf(node);
+        if (address !== undefined) this.#transport.send(from, { kind: 'located', node, address });
+        return;
+      }
+      case 'located':
+        this.#peers.add(frame.node, frame.address);
         return;
       case 'raft':
         if (!peerIdentity.mayReceive(from, frame.message)) return;

@@ -2,6 +2,7 @@
 // a node of the same version.
 
 import * as v from 'valibot';
+import type { Address } from '../../../../harness/core/environment.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Reply, Request } from '../request.ts';
 import { FrameError } from './frames.ts';
@@ -18,6 +19,10 @@ export type PeerFrame =
   | { readonly kind: 'turned-away'; readonly incarnation: string; readonly join: number }
   /** The node with this incarnation was added with number `join`. It must repeat its hello with that number. */
   | { readonly kind: 'joined'; readonly incarnation: string; readonly join: number }
+  /** Asks about a node that has dialed the sender, whose log may lack its addition. Earlier versions ignore this. */
+  | { readonly kind: 'locate'; readonly node: string }
+  /** The answer to `locate`, if the node is a member in the sender's log. */
+  | { readonly kind: 'located'; readonly node: string; readonly address: Address }
   | { readonly kind: 'raft'; readonly message: Message }
   /** Any request but a read. The sender never reuses an `id`, not even after a restart. */
   | { readonly kind: 'forward'; readonly id: string; readonly request: Request }

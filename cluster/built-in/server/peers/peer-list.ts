@@ -42,6 +42,20 @@ export class PeerList {
     if (this.#peers.size > needed.size) this.#timer = clock.timer(graceMs, () => this.#set(needed));
   }
 
+  get nodes(): readonly NodeId[] {
+    return [...this.#peers.keys()];
+  }
+
+  /** Undefined unless the node is in the latest membership. */
+  addressOf(node: NodeId): Address | undefined {
+    return this.#latest && this.#peersIn(this.#latest).get(node);
+  }
+
+  /** For a member that only a peer's log has. If it leads, no other node would send the entry that added it. */
+  add(node: NodeId, address: Address): void {
+    if (!this.#peers.has(node)) this.#set(new Map(this.#peers).set(node, address));
+  }
+
   close(): void {
     this.#timer?.cancel();
   }

@@ -24,6 +24,8 @@ interface TransportOptions extends DialedConnectionOptions {
   /** The number of the join with which this node has last seen the peer. */
   readonly metJoin: (peer: NodeId) => number;
   readonly onFrame: (from: NodeId, frame: PeerFrame) => void;
+  /** A node of this cluster was refused because it is not a peer. */
+  readonly onStranger?: (node: NodeId) => void;
 }
 
 export class Transport {
@@ -105,7 +107,7 @@ export class Transport {
   }
 
   #checkPeer(hello: Hello): boolean | Promise<boolean> {
-    const { cluster, id, admit } = this.#options;
+    const { cluster, id, admit, onStranger } = this.#options;
     if (hello.cluster !== cluster) {
       throw new FrameError(`a hello for cluster ${excerpt(hello.cluster)}, this is ${excerpt(cluster)}`);
     }
@@ -113,6 +115,7 @@ export class Transport {
       throw new FrameError(`a hello for node ${excerpt(hello.to)}, this is ${excerpt(id)}`);
     }
     if (!this.#links.has(hello.from)) {
+      onStranger?.(hello.from);
       throw new FrameError(`a hello from node ${excerpt(hello.from)}, which is not a peer`);
     }
     const admitted = admit(hello.from, hello.life);

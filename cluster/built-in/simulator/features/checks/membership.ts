@@ -5,6 +5,9 @@ import { type ApiRequest, ensureCode } from '../api-client.ts';
 import { type CheckedCluster, spareNode } from '../checked-cluster.ts';
 import { ensure, ensureEqual, type FeatureCheck } from '../feature-check.ts';
 
+/** A peer that has dialed too early may wait for this long. */
+const maxBackoffMs = 2_000;
+
 export const change = (body: object): ApiRequest => ['POST /membership', body];
 
 export function addition(cluster: CheckedCluster, node: string): ApiRequest {
@@ -97,8 +100,7 @@ async function addVoter(cluster: CheckedCluster): Promise<void> {
   await api.succeeds('n1', addition(cluster, spareNode));
   cluster.startAmong(nodes, spareNode, `--voters=${nodes.join(',')}`);
   await api.succeeds('n1', change({ promote: spareNode }));
-  // A peer that dialed too early may back off for this long.
-  await cluster.pass(2_000);
+  await cluster.pass(maxBackoffMs);
   await cluster.settle(cluster.names);
 }
 
@@ -160,6 +162,23 @@ async function removalSurvivesRestart(cluster: CheckedCluster): Promise<void> {
   await ensureMembers(cluster, nodes);
 }
 
+/** The follower's log lacks the addition, and only the added node could send it. */
+async function missesAddition(cluster: CheckedCluster): Promise<void> {
+  const { api, nodes } = cluster;
+  const { leader, follower, other } = cluster.roles();
+  cluster.kill(other);
+  await api.succeeds(leader, addition(cluster, spareNode));
+  cluster.startAmong(nodes, spareNode, `--voters=${nodes.join(',')}`);
+  await cluster.settle([spareNode]);
+  await api.succeeds(leader, change({ promote: spareNode }));
+  await cluster.pass(maxBackoffMs);
+  await api.succeeds(leader, ['POST /transfer', { to: spareNode }]);
+  await cluster.settle([leader, follower, spareNode]);
+  cluster.start(other);
+  await ensureMembers(cluster, cluster.names);
+  ensureEqual('the leader', cluster.leader, spareNode);
+}
+
 const addedNodeCanLeave = 'a node that was added can remove itself, even while it leads';
 
 export const membershipChecks: readonly FeatureCheck[] = [
@@ -177,4 +196,5 @@ export const membershipChecks: readonly FeatureCheck[] = [
     flags: ['--election-ms=1500'],
     run: removalSurvivesRestart,
   },
+  { claim: 'a node that was down follows a leader that was added meanwhile', run: missesAddition },
 ];
