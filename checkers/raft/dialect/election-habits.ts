@@ -10,7 +10,7 @@ import { Poll } from './poll.ts';
 export interface ElectionHabits {
   /** The nodes that ever campaign or grant a vote, each with the time at which it first does. The others may be learners. */
   readonly voters: ReadonlyMap<string, number>;
-  /** Those of them that campaign, each with the time at which it first does. */
+  /** The nodes that ever campaign, each with the time at which it first does. */
   readonly candidates: ReadonlyMap<string, number>;
   /** Voters record the votes that they send. */
   readonly showsSentVotes: boolean;
