@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { History } from '../../../checkers/history/history.ts';
+import { judgedRun } from './check-run.ts';
 import { judgeMajority } from './judge-majority.ts';
 import { isolate, kill, nodes, partition, type Step, scriptedRun } from './scripted-run.fixture.ts';
 
@@ -84,4 +86,22 @@ test('nothing is owed if no client tried a write on the node that may lead', () 
   expect(outcomeOf([kill(2, 'n1'), restart], (node) => (node === 'n3' ? undefined : false))).toEqual({
     events: [],
   });
+});
+
+test.each([
+  ['before the outage', 1, undefined],
+  ['early in the outage', 3, undefined],
+  ['late in the outage', 9, 'invalid'],
+])('writes that time out after 15 s, and began %s', (_, second, validity) => {
+  const { plan, timeline } = scriptedRun(
+    [isolate(2, 'n1'), [30, 'stop-partition', {}]],
+    (_, at) => (at === second ? false : undefined),
+    declared,
+  );
+  const timeout = { type: 'info', time: (second + 15) * 1e9, error: { code: 'timeout' } } as const;
+  const ops = [...timeline.history].map((op) => (op.type === 'fail' ? { ...op, ...timeout } : op));
+  const history = History.of(ops.toSorted((a, b) => a.time - b.time).map((op, index) => ({ ...op, index })));
+  expect(judgeMajority(judgedRun(plan, history, { exits: [] }, false)).judgement?.result.validity).toBe(
+    validity,
+  );
 });

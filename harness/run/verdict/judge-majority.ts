@@ -97,9 +97,10 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
   for (const to of [...servedAt, history.time(period.to)]) {
     if (to - from >= timeoutNanos) {
       const failed = writes.filter((op) => from < op.time && op.time <= to && !isAnswer(op));
-      // Any member may lead by now, so each must have failed a write late in the outage.
+      // Any member may lead by now, so each must have failed a write that began late in the outage. An earlier one may have
+      // waited all the time for a former leader.
       const asked = failed
-        .filter(({ time }) => time > from + timeoutNanos / 2)
+        .filter(({ index }) => history.time(history.partner(index)) > from + timeoutNanos / 2)
         .flatMap((op) => askedNodes(op, run));
       if (members.every((node) => asked.includes(node))) return { period, from, to, attempts: failed.length };
     }
