@@ -11,6 +11,7 @@ export type AdditionName =
   | 'write-once-keys'
   | 'deletes'
   | 'mixed-deletes'
+  | 'size-search'
   | 'witness-key'
   | 'recovery-wait'
   | 'replica-wait'

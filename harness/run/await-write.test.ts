@@ -4,6 +4,8 @@ import { nanosPerMs } from '../core/time/clock.ts';
 import { awaitingWrites, awaitWriteCall } from './await-write.ts';
 import type { Context } from './generator/generator.ts';
 import { sequence } from './generator/sources.ts';
+import { largeKey } from './large-values/large-keys.ts';
+import { type SizeSearch, startSearch } from './large-values/size-search.ts';
 
 const at = (ms: number): Context => ({
   time: ms * nanosPerMs,
@@ -24,10 +26,16 @@ const cut = op('info', 'start-partition', '', 'nemesis', {
 });
 
 /** The call that follows the wait at this time, after the events before and during the wait. */
-function callAfter(before: readonly Op[], during: readonly Op[], ms = 2): string | undefined {
-  let generator = awaitingWrites({ nodes: ['n1', 'n2', 'n3'], writes: ['write'], timeoutMs: 5_000 })(
-    sequence([{ f: awaitWriteCall }, { f: 'heal' }]),
-  );
+function callAfter(
+  before: readonly Op[],
+  during: readonly Op[],
+  ms = 2,
+  search?: SizeSearch,
+): string | undefined {
+  let generator = awaitingWrites(
+    { nodes: ['n1', 'n2', 'n3'], writes: ['write'], timeoutMs: 5_000 },
+    search,
+  )(sequence([{ f: awaitWriteCall }, { f: 'heal' }]));
   for (const event of before) generator = generator.update(at(0), event);
   const waiting = generator.next(at(0));
   if (waiting.kind !== 'pending') throw new Error('it did not wait');
@@ -50,4 +58,12 @@ it.each([
 ])('keeps waiting after %s, until its time is up', (_, before, during) => {
   expect(callAfter(before, during)).toBeUndefined();
   expect(callAfter(before, during, 5_000)).toBe('heal');
+});
+
+it('waits for the last large value, for as long as each follows within the timeout', () => {
+  const twoValues = startSearch({ largeValueBytes: 3e6, additions: ['size-search'] });
+  const large = write('n2').map((each) => ({ ...each, key: largeKey(1) }));
+  expect(callAfter([], [...write('n2'), ...large], 5_000, twoValues)).toBeUndefined();
+  expect(callAfter([], large, 5_001, twoValues)).toBe('heal');
+  expect(callAfter([], [...large, ...large], 2, twoValues)).toBe('heal');
 });

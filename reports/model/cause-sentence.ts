@@ -6,7 +6,7 @@ import type { Counterexample, ViolationShape } from '../../checkers/counterexamp
 import { faultSpans, phases } from '../../checkers/faults/fault-spans.ts';
 import { cameBack, missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { sizesClause } from '../../harness/run/large-values/large-keys.ts';
+import { sizesClause } from '../../harness/run/large-values/large-calls.ts';
 import { safeLine } from '../text/safe-text.ts';
 import { faultSteps, type TimedStep } from './fault-steps.ts';
 import { operationSteps, wrongResultAt } from './operation-steps.ts';

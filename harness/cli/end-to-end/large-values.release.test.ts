@@ -54,6 +54,14 @@ describe.skipIf(!canSimulate)('large values', { timeout: 300_000 }, () => {
     expect(event?.reason).toMatch(/accepted no value of 400 KiB.*too large/);
   });
 
+  it('get smaller with the pin 0.10, until the store accepts them', async () => {
+    const verdict = await test('refuses', `${flags} --faultline 0.10`);
+    expect(verdict.sentence).toMatch(/^VALID/);
+    expect(itemOf(verdict)).toMatchObject({ status: 'met', evidence: { count: 86 } });
+    const event = verdict.excused?.find(({ signature }) => signature === 'values over 64 KiB');
+    expect(event?.reason).toMatch(/none of 128 KiB.*set maxValueBytes to 65536.*too large/);
+  });
+
   it('are not checked if their reads fail, whose error is given', async () => {
     const { excused } = await test('hides', flags);
     const event = excused?.find(({ signature }) => signature === 'large values');

@@ -89,6 +89,11 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
     partOf: 'deletes',
     needs: canDelete,
   },
+  'size-search': {
+    about: 'large values of the largest size that the store accepts, enough to exceed 4 MiB when compressed',
+    since: '0.10',
+    needs: ({ config }) => config.largeValueBytes !== undefined,
+  },
   'recovery-wait': {
     about: 'a wait for every node to come back after the last heal',
     since: '0.6',

@@ -22,6 +22,7 @@ const phrases: Partial<Record<AdditionName, string>> = {
   failover: 'the first failover',
   'write-once-keys': 'write-once keys',
   'mixed-deletes': 'deletes among the other calls',
+  'size-search': 'a search for the largest value that the store accepts',
   'quiet-waits': 'slower clients in long outages',
   'error-sample': 'a larger sample of errors',
 };

@@ -3,6 +3,7 @@ import type { Op } from '../../../checkers/history/operation.ts';
 import type { Context } from '../generator/generator.ts';
 import { none } from '../generator/sources.ts';
 import { withLargeWrites } from './large-writes.ts';
+import type { SizeSearch } from './size-search.ts';
 
 const context: Context = {
   time: 0,
@@ -16,10 +17,12 @@ const nemesis = (f: string, value: string): readonly Op[] =>
   (['invoke', 'info'] as const).map((type) => ({ ...stamp, process: 'nemesis', type, f, value }));
 const main = nemesis('phase', 'main');
 const smallWrite: Op = { ...stamp, process: 1, type: 'ok', f: 'write', key: 'k1' };
+const size = { bytes: 900, count: 4 };
+const search: SizeSearch = { sizes: [size], size, isSettled: false, written: 0, failures: 0 };
 
 /** How many large writes follow these events, while small ones succeed. Those beyond `outcomes` succeed too. */
 function attemptsAfter(events: readonly Op[], outcomes: readonly Op['type'][]): number {
-  let generator = events.reduce((each, event) => each.update(context, event), withLargeWrites(4)(none));
+  let generator = events.reduce((each, event) => each.update(context, event), withLargeWrites(search)(none));
   for (let attempts = 0; ; attempts++) {
     const next = generator.update(context, smallWrite).next(context);
     if (next.kind !== 'op') return attempts;

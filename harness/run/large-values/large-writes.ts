@@ -4,9 +4,7 @@ import type { Op } from '../../../checkers/history/operation.ts';
 import { type Context, type Thread, type Wrapper, wrapper } from '../generator/generator.ts';
 import { marked } from '../generator/marks.ts';
 import { isLargeKey, largeKey } from './large-keys.ts';
-
-/** One failure may be due to a change of leader. This many in a row, each right after a small write has succeeded, are due to the size. */
-const maxFailures = 3;
+import { isFinished, isOwnSize, type SizeSearch, searchAfter } from './size-search.ts';
 
 interface State {
   readonly isMain: boolean;
@@ -16,23 +14,22 @@ interface State {
   readonly writer?: Thread | undefined;
   readonly isWriting: boolean;
   readonly attempts: number;
-  /** How many values the store may hold. */
-  readonly written: number;
-  readonly failures: number;
+  readonly search: SizeSearch;
 }
 
 /** It needs all events. The calls come on top of the inner generator's, which never sees them. */
-export function withLargeWrites(count: number): Wrapper {
+export function withLargeWrites(start: SizeSearch): Wrapper {
   return wrapper<State>(
-    { isMain: false, isNemesisBusy: false, isWriting: false, attempts: 0, written: 0, failures: 0 },
+    { isMain: false, isNemesisBusy: false, isWriting: false, attempts: 0, search: start },
     {
       next(self, context) {
-        const { isMain, isNemesisBusy, isWriting, writer: thread, written, failures } = self.state;
-        const isDue = isMain && !isNemesisBusy && !isWriting && written < count && failures < maxFailures;
+        const { isMain, isNemesisBusy, isWriting, writer: thread, search } = self.state;
+        const isDue = isMain && !isNemesisBusy && !isWriting && !isFinished(search);
         if (!isDue || thread === undefined || !context.free.includes(thread))
           return self.pass(self.inner.next(context));
         const attempts = self.state.attempts + 1;
-        const call = { f: 'write', key: largeKey(attempts), value: attempts };
+        const key = largeKey(attempts, isOwnSize(search) ? undefined : search.size.bytes);
+        const call = { f: 'write', key, value: attempts };
         const rest = self.around(self.inner, { ...self.state, attempts, isWriting: true });
         return marked({ kind: 'op', op: { time: context.time, thread, call }, rest }, 'write-once');
       },
@@ -44,7 +41,8 @@ export function withLargeWrites(count: number): Wrapper {
   );
 }
 
-function stateAfter(state: State, context: Context, { process, type, f, key, value }: Op): State {
+function stateAfter(state: State, context: Context, event: Op): State {
+  const { process, type, f, key, value } = event;
   if (process === 'nemesis') {
     const isMain = f === 'phase' && type === 'invoke' ? value === 'main' : state.isMain;
     return { ...state, isMain, isNemesisBusy: type === 'invoke', writer: undefined };
@@ -52,11 +50,5 @@ function stateAfter(state: State, context: Context, { process, type, f, key, val
   if (type === 'invoke' || f === 'read') return state;
   const writer = type === 'ok' ? context.threadOf(process) : undefined;
   if (!isLargeKey(key)) return writer === undefined ? state : { ...state, writer };
-  return {
-    ...state,
-    writer,
-    isWriting: false,
-    written: type === 'fail' ? state.written : state.written + 1,
-    failures: type === 'ok' ? 0 : state.failures + 1,
-  };
+  return { ...state, writer, isWriting: false, search: searchAfter(state.search, event) };
 }

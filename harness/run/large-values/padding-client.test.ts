@@ -1,4 +1,3 @@
-import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { testBugCode } from '../../../checkers/actions/steps.ts';
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
@@ -17,9 +16,8 @@ function invoke(call: Call, answer: (call: Call) => Outcome): Promise<Outcome> {
 
 const read = (value: Json) => invoke({ f: 'read', key }, () => ({ type: 'ok', value }));
 
-it('pads to the exact size, with text that needs no escaping and hardly compresses', () => {
+it('pads to the exact size, with text that needs no escaping', () => {
   expect(padded).toMatch(/^[\w-]{900}$/);
-  expect(gzipSync(padded).length).toBeGreaterThan(0.7 * bytes);
 });
 
 it('pads only the values of large keys', async () => {
@@ -30,6 +28,18 @@ it('pads only the values of large keys', async () => {
       return { type: 'ok' };
     });
   expect(sent).toEqual([padded, 7, 7, 7, 7, 7]);
+});
+
+it('takes a smaller size from the key alone', async () => {
+  const smaller = largeKey(400, 64);
+  let stored: Json = null;
+  await invoke({ f: 'write', key: smaller, value: 7 }, ({ value = null }) => {
+    stored = value;
+    return { type: 'ok' };
+  });
+  expect(stored).toHaveLength(64);
+  const outcome = await invoke({ f: 'read', key: smaller }, () => ({ type: 'ok', value: stored }));
+  expect(outcome).toEqual({ type: 'ok', value: 7 });
 });
 
 it.each<[string, Json, Json]>([

@@ -4,7 +4,7 @@ import { testBugCode } from '../../../checkers/actions/steps.ts';
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { copyHttpStatus } from '../../core/http-responses.ts';
 import type { Client } from '../../core/system.ts';
-import { isLargeKey } from './large-keys.ts';
+import { isLargeKey, valueBytesOf } from './large-keys.ts';
 import { pad, strip } from './padding.ts';
 
 /** An error may quote the value. */
@@ -16,11 +16,12 @@ const parsedAsNumber = {
     'read returned NaN for a large value; with maxValueBytes, it must return a string as it was written',
 };
 
-export function paddingClient(client: Client, bytes: number): Client {
+export function paddingClient(client: Client, largeValueBytes: number): Client {
   return {
     async invoke(call, signal) {
       const { key, value } = call;
       if (!isLargeKey(key)) return client.invoke(call, signal);
+      const bytes = valueBytesOf(key, largeValueBytes);
       const padded = typeof value === 'number' ? { ...call, value: pad(key, value, bytes) } : call;
       const outcome = await client.invoke(padded, signal);
       return copyHttpStatus(outcome, withoutPadding(outcome, call, bytes));

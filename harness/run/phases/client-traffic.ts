@@ -6,8 +6,8 @@ import { type OpGenerator, pipe, type Wrapper } from '../generator/generator.ts'
 import { none } from '../generator/sources.ts';
 import { onClients, onNemesis } from '../generator/threads.ts';
 import { stagger } from '../generator/timing.ts';
-import { largeValueCount } from '../large-values/large-keys.ts';
 import { withLargeWrites } from '../large-values/large-writes.ts';
+import { startSearch } from '../large-values/size-search.ts';
 import { backingOff } from '../liveness/back-off.ts';
 import { closingLaps, inLaps } from '../liveness/laps.ts';
 import { quietDuringOutages } from '../nemesis/outages.ts';
@@ -21,6 +21,7 @@ export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator 
   const { progressCalls: writes } = test.workload;
   const paced = paceOf(test);
   const lapOpensAtMs = lap && isStalled === undefined ? Math.max(0, warmUpMs - lap.lengthMs) : undefined;
+  const sizeSearch = startSearch(test);
   const wrappers = [
     onClients,
     lap ? inLaps(lap, paced, lapOpensAtMs) : paced,
@@ -29,7 +30,7 @@ export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator 
     lap && backingOff,
     writes && adds(test, 'quiet-waits') ? quietInWaits({ nodes: test.nodes, writes }) : undefined,
     failoverTimeoutMs > 0 ? markingFailover : undefined,
-    test.largeValueBytes === undefined ? undefined : withLargeWrites(largeValueCount(test.largeValueBytes)),
+    sizeSearch && withLargeWrites(sizeSearch),
   ];
   return pipe(calls, ...wrappers.filter((each) => each !== undefined));
 }

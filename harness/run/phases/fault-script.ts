@@ -2,6 +2,7 @@
 
 import type { recheckMark } from '../../../checkers/actions/steps.ts';
 import type { finalTimeoutMark } from '../../../checkers/faults/final-timeout.ts';
+import { adds } from '../additions.ts';
 import { awaitingWrites } from '../await-write.ts';
 import { type OpGenerator, pipe, type Wrapper } from '../generator/generator.ts';
 import { markedAs } from '../generator/marks.ts';
@@ -10,6 +11,7 @@ import { any, during } from '../generator/parallel.ts';
 import { none, repeat } from '../generator/sources.ts';
 import { onNemesis } from '../generator/threads.ts';
 import { sleep } from '../generator/timing.ts';
+import { startSearch } from '../large-values/size-search.ts';
 import type { Fault } from '../nemesis/nemesis.ts';
 import { outageSchedule } from '../nemesis/outages.ts';
 import { recoveringOnStall } from './end-on-stall.ts';
@@ -65,9 +67,10 @@ export function calm({ calmMs, lap, isStalled }: ScheduleOptions): OpGenerator {
 export function waitingForStore(test: ScheduleOptions): readonly Wrapper[] {
   const { nodes, faults, failoverTimeoutMs = 0, overtimeMs: timeoutMs = 0, recoveryTimeoutMs = 0 } = test;
   const { required, progressCalls: writes = required, firstSuccessTimeoutMs = 0 } = test.workload;
+  const sizeSearch = adds(test, 'size-search') ? startSearch(test) : undefined;
   const waits: Wrapper[] = [];
   if ((test.schedule ?? takeoverOf(test)) !== undefined || failoverTimeoutMs > 0)
-    waits.push(awaitingWrites({ nodes, writes, timeoutMs }));
+    waits.push(awaitingWrites({ nodes, writes, timeoutMs }, sizeSearch));
   if (timeoutMs > 0 || firstSuccessTimeoutMs > 0)
     waits.push(withOvertime({ maxMs: timeoutMs, firstSuccessTimeoutMs, required, writes }));
   if (test.endsOnStall) {

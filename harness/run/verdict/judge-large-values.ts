@@ -3,13 +3,14 @@
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { type CountedItem, type Goal, met } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
-import { bytesText } from '../../core/bytes-text.ts';
-import { largeCallsIn, largeValueCount, sizesClause, sizesText } from '../large-values/large-keys.ts';
+import { sizesClause, triedSizesIn } from '../large-values/large-calls.ts';
+import { acceptedText, type Gap, gapsIn, largeValuesName } from '../large-values/large-gaps.ts';
+import { searchAfter, startSearch } from '../large-values/size-search.ts';
 import type { JudgedRun } from './excuse.ts';
 import { excusedEvent, type Judgement } from './judgement.ts';
 import { uncheckedLargeValues } from './listed-excuses.ts';
 
-export const largeValuesGoal: Goal = { kind: 'situation', name: 'large values' };
+const largeValuesGoal: Goal = { kind: 'situation', name: largeValuesName };
 
 interface LargeValuesOutcome {
   readonly items: readonly CountedItem[];
@@ -18,26 +19,22 @@ interface LargeValuesOutcome {
 
 /** Only a value that was read back intact counts as checked. */
 export function judgeLargeValues({ plan, timeline, isPartial }: JudgedRun): LargeValuesOutcome {
-  const { largeValueBytes: bytes } = plan;
-  if (bytes === undefined) return { items: [], events: [] };
-  const { acknowledged, unknown, verified, lastWriteError, lastReadError } = largeCallsIn(timeline.history);
-  const accepted = `the store accepted ${acknowledged === 0 ? `no value of ${bytesText(bytes)}` : sizesText(acknowledged, bytes)}`;
-  const items =
-    verified > 0 ? [met(largeValuesGoal, accepted, { count: verified, unit: 'checked-operations' })] : [];
-  const hasWrittenAll = acknowledged > 0 && acknowledged + unknown >= largeValueCount(bytes);
-  if (isPartial || (hasWrittenAll && verified > 0)) return { items, events: [] };
-  const reason = hasWrittenAll
-    ? `none was read back intact${errorClause(lastReadError) ?? ''}`
-    : `${accepted}${errorClause(lastWriteError) ?? ' in time'}`;
-  const subject = verified > 0 ? 'further large values' : largeValuesGoal.name;
+  const start = startSearch(plan);
+  if (start === undefined) return { items: [], events: [] };
+  const tried = triedSizesIn(timeline.history, start.size.bytes);
+  const { verified } = tried.largest;
+  const evidence = { count: verified, unit: 'checked-operations' } as const;
+  const gaps = isPartial ? [] : gapsIn(tried, [...timeline.history].reduce(searchAfter, start));
   return {
-    items,
-    events: excusedEvent(subject, `${subject} were not checked`, { ...uncheckedLargeValues, reason }),
+    items: verified > 0 ? [met(largeValuesGoal, acceptedText(tried.largest), evidence)] : [],
+    events: gaps.flatMap(eventOf),
   };
 }
 
-function errorClause(error: string | undefined): string | undefined {
-  return error === undefined ? undefined : `; the last error was: ${error}`;
+/** The error comes last, since reports shorten a long reason. */
+function eventOf({ subject, fact, advice, lastError }: Gap): readonly ExcusedEvent[] {
+  const reason = `${fact}; ${advice}${lastError === undefined ? '' : `; the last error was: ${lastError}`}`;
+  return excusedEvent(subject, `${subject} were not checked`, { ...uncheckedLargeValues, reason });
 }
 
 /** The history shows only integers, so nothing else would tell the reader of a violation about the sizes. */

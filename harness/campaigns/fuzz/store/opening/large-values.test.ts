@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { OpeningSearch } from './aims.ts';
+import { withLargeValues } from './large-values.ts';
 import { laterTests } from './opening-tests.ts';
 
 const timing = { startMs: 1_000, latencyMs: 5 };
@@ -16,7 +17,9 @@ const declared = { ...undeclared, largeValueBytes: 70_000 };
 it.each([1, 4])('adds one trial, and changes no other (stretch %i)', (stretch) => {
   const tests = laterTests({ ...declared, stretch });
   const padded = tests.filter(({ config }) => config.largeValueBytes !== undefined);
-  expect(padded).toMatchObject([{ parts: ['large values'], config: { workload: 'register' } }]);
+  expect(padded).toMatchObject([
+    { parts: ['large values'], config: { workload: 'register', faultline: '0.10' } },
+  ]);
   expect(tests.filter((test) => !padded.includes(test))).toEqual(laterTests({ ...undeclared, stretch }));
 });
 
@@ -29,4 +32,12 @@ it.each<[string, Partial<OpeningSearch>, readonly unknown[]]>([
   const test = laterTests({ ...declared, ...changes }).find(({ parts }) => parts.includes('large values'));
   const calls = JSON.parse(test?.config.faultCalls ?? '[]') as [number, string, unknown][];
   expect(calls.filter(([, f]) => f === 'kill').map(([, , target]) => target)).toEqual(targets);
+});
+
+it('lists large values as left out if the search for a size is turned off', async () => {
+  const search = await withLargeValues({ ...undeclared, fixed: { without: ['size-search'] } }, 70_000);
+  expect(search.largeValueBytes).toBeUndefined();
+  expect(search.leftOut).toMatchObject([
+    { name: 'large values', why: expect.stringContaining('size-search') },
+  ]);
 });

@@ -1,11 +1,11 @@
 // The part of the opening with large values. No other trial has them, since they can triple what a store costs.
+// It has the version that searches for the store's limit, whatever the adapter's pin.
 
 import type { NodeName } from '../../../../core/environment.ts';
 import { UsageError } from '../../../../core/errors.ts';
+import { additions, isTurnedOff } from '../../../../plan/additions/table.ts';
 import { planConfig } from '../../../../plan/plan-config.ts';
 import { awaitWriteCall } from '../../../../run/await-write.ts';
-import { largeValueCount } from '../../../../run/large-values/large-keys.ts';
-import { assumedTiming } from '../draw-load.ts';
 import { trialConfig } from '../draw-test.ts';
 import type { StoreSearch } from '../search-space.ts';
 import { type Aim, aimAt, atAll, atFollower, firstAim, type OpeningSearch } from './aims.ts';
@@ -14,7 +14,7 @@ import { awaitMajority, briefMs, crashes, type Script, type Step, strike } from 
 
 /** Below the limits that stores commonly have for one value, such as 512 KiB. */
 const preferredBytes = 400 * 1024;
-/** Long enough to pass all values from a client to the leader, and on to a follower. */
+/** Long enough to pass all values on to a follower, or to put them in a snapshot. */
 const transferMs = 1_000;
 
 /** Adds the size of the values, or else the reason why the campaign cannot have them although its store can. */
@@ -24,6 +24,7 @@ export async function withLargeValues(
 ): Promise<StoreSearch> {
   const workload = search.workloads.find(({ name }) => name === 'register');
   if (maxValueBytes === undefined || workload === undefined) return search;
+  if (isTurnedOff('size-search', search.fixed)) return leftOut(search, '--without turns off size-search');
   const largeValueBytes = Math.min(preferredBytes, maxValueBytes);
   try {
     await planConfig(
@@ -32,22 +33,27 @@ export async function withLargeValues(
     return { ...search, largeValueBytes };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const omission = { level: 'detail', kind: 'other', name: 'large values', why: error.message } as const;
-    return { ...search, leftOut: [...(search.leftOut ?? []), omission] };
+    return leftOut(search, error.message);
   }
 }
 
+function leftOut(search: StoreSearch, why: string): StoreSearch {
+  const omission = { level: 'detail', kind: 'other', name: 'large values', why } as const;
+  return { ...search, leftOut: [...(search.leftOut ?? []), omission] };
+}
+
 export function largeValues(search: OpeningSearch): Script {
-  const { largeValueBytes, timing = assumedTiming } = search;
+  const { largeValueBytes } = search;
   if (largeValueBytes === undefined) return { steps: [] };
-  const writingMs = Math.round(transferMs + 2 * largeValueCount(largeValueBytes) * timing.latencyMs);
   const restart = strike(firstAim(search, crashes, atAll), briefMs);
   return {
-    steps: [...withFollowerAway(search, [awaitWriteCall, writingMs]), ...restart],
+    // The wait for a write lasts until all values are written.
+    steps: [...withFollowerAway(search, [awaitWriteCall, transferMs]), ...restart],
     onlyWorkload: 'register',
     opTimeoutMs: 2 * transferMs,
     // Some stores rewrite all of their data on each write.
     load: { largeValueBytes, rate: 20 },
+    version: additions['size-search'].since,
   };
 }
 

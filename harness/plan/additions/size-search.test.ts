@@ -1,0 +1,72 @@
+// Whole tests with large values, against registers in memory.
+
+import { describe, expect, it } from 'vitest';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { sizesClause } from '../../run/large-values/large-calls.ts';
+import { isLargeKey, valueBytesOf } from '../../run/large-values/large-keys.ts';
+import { judgedRun } from '../../run/verdict/check-run.ts';
+import { judgeLargeValues } from '../../run/verdict/judge-large-values.ts';
+import { historyUnder, planWith } from './planned-calls.fixture.ts';
+
+const largeValueBytes = 409_600;
+
+/** `refuses` is asked about the calls for large values. */
+function runWith(faultline: string, refuses: (bytes: number, call: Op) => boolean) {
+  const config = { largeValueBytes, warmUpMs: 1_000, timeLimitMs: 3_000, without: ['laps'] };
+  const plan = planWith({ faultline, maxValueBytes: 1e6 }, config);
+  const { ops, history } = historyUnder(plan, {
+    refuses: (call) => isLargeKey(call.key) && refuses(valueBytesOf(call.key, largeValueBytes), call),
+  });
+  return {
+    ops,
+    writes: ops.filter(({ type, f, key }) => type === 'invoke' && f === 'write' && isLargeKey(key)),
+    clause: sizesClause(plan.summary, history),
+    ...judgeLargeValues(judgedRun(plan.summary, history, { exits: [] }, false)),
+  };
+}
+
+const over100kB = (bytes: number): boolean => bytes > 100_000;
+
+describe('with the pin 0.10', () => {
+  const { ops, writes, clause, items, events } = runWith('0.10', over100kB);
+
+  it('a wait for a write keeps its fault in force until all values are written', () => {
+    const [cut, heal] = ['start-partition', 'stop-partition'].map((f) => ops.findIndex((op) => op.f === f));
+    const during = ops.slice(cut, heal);
+    expect(writes.filter((write) => during.includes(write))).toHaveLength(101);
+    expect(writes).toHaveLength(101);
+  });
+
+  it('the checklist, the violations and a warning name the accepted size', () => {
+    const sizes = '86 values of 64 KiB (5.6 MB in all)';
+    expect(items).toMatchObject([{ detail: `the store accepted ${sizes}`, evidence: { count: 86 } }]);
+    expect(clause).toBe(`clients wrote ${sizes}, and no write of 128 KiB succeeded`);
+    expect(events).toMatchObject([
+      { signature: 'values over 64 KiB', reason: expect.stringContaining('set maxValueBytes to 65536') },
+    ]);
+  });
+
+  it('a store that accepts the full size gets no warning', () => {
+    expect(runWith('0.10', () => false)).toMatchObject({ items: [{ evidence: { count: 14 } }], events: [] });
+  });
+
+  it.each<[string, (bytes: number, call: Op) => boolean, string, RegExp]>([
+    ['accepts no string', () => true, 'large values', /16 bytes failed too.*remove maxValueBytes/],
+    ['has a quota', (_, { value }) => Number(value) > 4, 'further large values', /4 values.*room for 5.7 MB/],
+    ['fails their reads', (_, { f }) => f === 'read', 'large values', /^none was read back intact; check/],
+  ])('a store that %s is told what to do', (_, refuses, signature, reason) => {
+    expect(runWith('0.10', refuses).events).toMatchObject([
+      { signature, reason: expect.stringMatching(reason) },
+    ]);
+  });
+});
+
+it.each([
+  ['accepts', () => false, 12, 0],
+  ['refuses', over100kB, 3, 1],
+])('with the pin 0.9, a store that %s the size gets the calls of that release', (_, refuses, count, gaps) => {
+  const { writes, events } = runWith('0.9', refuses);
+  const expected = Array.from({ length: count }, (_, index) => [`k${1_925_401 + index}`, index + 1]);
+  expect(writes.map(({ key, value }) => [key, value])).toEqual(expected);
+  expect(events).toHaveLength(gaps);
+});
