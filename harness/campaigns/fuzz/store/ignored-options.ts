@@ -1,6 +1,7 @@
 // The options of a campaign that none of its trials can use.
 
 import { defined } from '../../../core/defined.ts';
+import type { System } from '../../../core/system.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { ignoredFlagIn, ignoredSettingWarnings } from '../../../plan/settings/ignored-settings.ts';
 import { drawTest } from './draw-test.ts';
@@ -15,7 +16,13 @@ export async function ignoredOptionWarnings(
   const lists: (readonly string[])[] = [];
   for (const workload of search.workloads) {
     const { plan } = await planConfig(drawTest({ ...search, workloads: [workload] }, 1));
-    const given = { ...fixed, ...defined({ maxOutageMs }), workload: workload.name, nemesis: faults };
+    const without = fixed.without?.filter((name) => !isAddedByOpening(name, plan.system));
+    const given = {
+      ...fixed,
+      ...defined({ maxOutageMs, without }),
+      workload: workload.name,
+      nemesis: faults,
+    };
     lists.push(ignoredSettingWarnings(given, plan.summary));
   }
   const flagOf = (warning: string): string => ignoredFlagIn(warning)?.flag ?? '';
@@ -23,4 +30,10 @@ export async function ignoredOptionWarnings(
     .filter((warning) => lists.every((list) => list.map(flagOf).includes(flagOf(warning))))
     .filter((warning) => isUsedElsewhere?.(flagOf(warning)) !== true)
     .map((warning) => `in fuzzing, ${warning}`);
+}
+
+/** Turning one of these off removes a trial of the opening, even if no random trial has the addition. */
+function isAddedByOpening(name: string, { deletesRegisters, maxValueBytes }: System): boolean {
+  if (name === 'mixed-deletes') return deletesRegisters === true;
+  return name === 'size-search' && maxValueBytes !== undefined;
 }
