@@ -29,7 +29,7 @@ export interface SizeSearch {
   readonly isSettled: boolean;
   /** How many values of that size the store may hold. */
   readonly written: number;
-  /** Those of the whole search, or the consecutive ones once it is settled. */
+  /** All failures so far, or only consecutive failures once the size is settled. */
   readonly failures: number;
 }
 
