@@ -89,19 +89,18 @@ test('nothing is owed if no client tried a write on the node that may lead', () 
 });
 
 test.each([
-  ['before the outage', 1, undefined],
-  ['early in the outage', 3, undefined],
+  ['before the outage', 1, 'valid'],
+  ['early in the outage', 3, 'valid'],
   ['late in the outage', 9, 'invalid'],
-])('writes that time out after 15 s, and began %s', (_, second, validity) => {
+])('a majority serves after writes that began %s have timed out', (_, second, validity) => {
   const { plan, timeline } = scriptedRun(
     [isolate(2, 'n1'), [30, 'stop-partition', {}]],
-    (_, at) => (at === second ? false : undefined),
+    (node, at) => (at === second ? false : (node === 'n2' && at > 25) || undefined),
     declared,
   );
-  const timeout = { type: 'info', time: (second + 15) * 1e9, error: { code: 'timeout' } } as const;
+  const timeout = { time: (second + 15) * 1e9, error: { code: 'timeout' } };
   const ops = [...timeline.history].map((op) => (op.type === 'fail' ? { ...op, ...timeout } : op));
   const history = History.of(ops.toSorted((a, b) => a.time - b.time).map((op, index) => ({ ...op, index })));
-  expect(judgeMajority(judgedRun(plan, history, { exits: [] }, false)).judgement?.result.validity).toBe(
-    validity,
-  );
+  const { judgement } = judgeMajority(judgedRun(plan, history, { exits: [] }, false));
+  expect(judgement?.result.validity).toBe(validity);
 });

@@ -97,10 +97,12 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
   for (const to of [...servedAt, history.time(period.to)]) {
     if (to - from >= timeoutNanos) {
       const failed = writes.filter((op) => from < op.time && op.time <= to && !isAnswer(op));
-      // Any member may lead by now, so each must have failed a write that began late in the outage. An earlier one may have
-      // waited all the time for a former leader.
+      // If the majority served in the end, its clients may only have waited for a former leader, so a write counts from when it began.
+      const askedAt = ({ index, time }: Op): number =>
+        servedAt.includes(to) ? history.time(history.partner(index)) : time;
+      // Any member may lead by now, so each must have failed a write late in the outage.
       const asked = failed
-        .filter(({ index }) => history.time(history.partner(index)) > from + timeoutNanos / 2)
+        .filter((op) => askedAt(op) > from + timeoutNanos / 2)
         .flatMap((op) => askedNodes(op, run));
       if (members.every((node) => asked.includes(node))) return { period, from, to, attempts: failed.length };
     }
