@@ -23,6 +23,8 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly interruptAt?: number;
   readonly first?: number;
   readonly opening?: readonly number[];
+  /** These trials stop in doubt when they first run. */
+  readonly doubtful?: readonly number[];
   readonly unopened?: readonly string[];
   readonly didNotStart?: boolean;
   readonly isNeverValid?: boolean;
@@ -36,6 +38,7 @@ async function campaign(
     interruptAt,
     first,
     opening = [],
+    doubtful = [],
     unopened = [],
     didNotStart = false,
     isNeverValid = false,
@@ -53,11 +56,13 @@ async function campaign(
     seed,
     features: ['workload=register', `nemesis=${faultOf(seed)}`],
     faults: [faultOf(seed) ?? ''],
-    async run() {
+    async run({ wasDeferred }) {
       started.push(seed);
       if (seed === interruptAt) interruption.abort();
       for (let turn = 0; turn < (seed % 2 === 0 ? 1 : 5); turn++) await setImmediate();
-      return { line: lineOf(seed), [Symbol.asyncDispose]: () => Promise.resolve() };
+      const isDeferred = doubtful.includes(seed) && !wasDeferred;
+      const line = isDeferred ? validTrial(seed, { isUnknown: true }) : lineOf(seed);
+      return { line, isDeferred, [Symbol.asyncDispose]: () => Promise.resolve() };
     },
   });
   const plan = {
@@ -102,6 +107,33 @@ async function campaign(
     seeds: lines.map(({ seed }) => seed),
   };
 }
+
+describe('a trial that stops in doubt', () => {
+  const options = { opening: [101, 102, 103], doubtful: [101, 2], lastSeed: 3, jobs: 1 };
+
+  it('runs again once the opening is over, and counts once', async () => {
+    const { started, seeds, lines, ended } = await campaign(validTrial, options);
+    expect(started).toEqual([101, 102, 103, 101, 1, 2, 2, 3]);
+    expect([ended, seeds]).toEqual(['finished', [102, 103, 101, 1, 2, 3]]);
+    expect(lines.at(-1)?.totalTrials).toBe(6);
+  });
+
+  it.each([1, 5])('runs again with %i jobs even if it was the last', async (jobs) => {
+    const { ended, lines } = await campaign(only([3], violation), { ...options, doubtful: [3], jobs });
+    expect(ended).toBe('finished');
+    expect(lines.at(-1)).toMatchObject({ seed: 3, finding: { kind: 'violation' }, totalTrials: 6 });
+  });
+
+  it('runs again even if the time is up', async () => {
+    const { seeds, ended } = await campaign(validTrial, { first: 0, doubtful: [0], timeLimitMs: -1 });
+    expect([ended, seeds]).toEqual(['finished', [0]]);
+  });
+
+  it('keeps an interrupted campaign from having finished', async () => {
+    const { seeds, ended } = await campaign(validTrial, { ...options, lastSeed: 0, interruptAt: 103 });
+    expect([ended, seeds]).toEqual(['interrupted', [102, 103]]);
+  });
+});
 
 describe('the fuzz loop', () => {
   it.each([1, 2, 5])('reports the same trials with %i jobs, and marks the last', async (jobs) => {

@@ -29,7 +29,9 @@ interface Recorded {
 export function tallyBackground({ plan, history, exits }: Recorded): Tally {
   const timeline = new Timeline(history, plan, exits);
   const isUndisturbed = !timeline.hasFaults && timeline.firstExitAt === Infinity;
-  const calls = isUndisturbed ? callsBetween(history, plan, 0, timeline.indexOf('final')) : baselineOf(timeline, plan);
+  const calls = isUndisturbed
+    ? callsBetween(history, plan, 0, timeline.indexOf('final'))
+    : baselineOf(timeline, plan);
   const tally = tallyOfWarmUp(readCalls(calls, plan, timeline));
   return pooled([tally.map((service) => ({ ...service, node: anyNode }))]);
 }

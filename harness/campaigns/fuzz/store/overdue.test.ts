@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { isolate, nodes, type Step, scriptedRun } from '../../../run/verdict/scripted-run.fixture.ts';
-import { isLongOverdue, isOverdue } from './overdue.ts';
+import { isLongOverdue, isOverdue, longStallMs } from './overdue.ts';
 import { trialChecklist } from './trial-coverage.ts';
 
 const fault = (from: number, to: number): Step[] => [isolate(from, 'n1'), [to, 'stop-partition', {}]];
@@ -52,4 +52,10 @@ it.each([
   const { plan, history } = runOf([isolate(5, 'n1')], failing);
   const run = { plan: { ...plan, ...declared }, history };
   expect([isOverdue(run), isLongOverdue(run)]).toEqual([expected, expected]);
+});
+
+it('says for how long a stopped trial had acknowledged no write, even during a fault', () => {
+  const stalled = longStallMs(runOf([isolate(5, 'n1')], ['n1', 'n2', 'n3']));
+  expect(Math.round((stalled ?? 0) / 1_000)).toBe(25);
+  expect(longStallMs(runOf([isolate(5, 'n1')], ['n1']))).toBeUndefined();
 });

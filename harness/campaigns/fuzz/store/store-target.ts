@@ -59,6 +59,7 @@ export async function storeTarget(
     nodeNames: example.summary.nodes,
     roles,
     hasFixedPrimary: example.system.hasFixedPrimary === true,
+    isLeaderless: example.system.leaderless === true,
     declaresMajority: example.summary.nodesAvailableWithMajority !== undefined,
     ...defined({ declaresRaft: example.summary.declaresRaft, isKnownRaft: example.summary.isKnownRaft }),
   };

@@ -10,12 +10,14 @@ import { stormFaults } from './trial-themes.ts';
 /** In elections. */
 const lengths = { min: 12, max: 64 };
 
-/** Neither load can replace the other. Laps keep to the rate, so a lower `minRate` would spend a slow store's trial on them. */
+/** Neither heavy nor light can replace the other. Laps keep to the rate, so a lower `minRate` would spend a slow store's trial on them. */
 const loads = {
   /** Long logs and frequent reads show most bugs soonest. */
   heavy: { callsPerElection: 8, minRate: 8, lengthFactor: 1 },
   /** Logs stay close, so elections are contested, which shows bugs in voting. */
-  light: { callsPerElection: 3, minRate: 4, lengthFactor: 2.5 },
+  light: { callsPerElection: 3, minRate: 4, lengthFactor: 1 },
+  /** Few calls cost little, so the rarest bugs in voting get more elections. */
+  long: { callsPerElection: 3, minRate: 4, lengthFactor: 2.5 },
 };
 
 export type StormLoad = keyof typeof loads;

@@ -105,3 +105,18 @@ it('cuts the last minority off from other roles too, since only then do the othe
   const lastCut = calls.findLast(({ f }) => f === 'start-partition');
   expect(Object(lastCut?.value).app).toHaveLength(1);
 });
+
+describe("a trial's storms", () => {
+  const stormsIn = (calls: readonly Op[]): number => calls.filter(({ f }) => f === 'start-storm').length;
+  const trial = { faults: ['partition'], majorityTimeoutMs: 1_000, maxStallMs: 2_000 };
+
+  it('end, with all faults healed, once the store takes no writes', () => {
+    const calls = callsOf(trial, false);
+    expect([stormsIn(calls), activeAfter(calls).size]).toEqual([1, 0]);
+    expect(stormsIn(callsOf({ ...trial, maxStallMs: undefined }, false))).toBeGreaterThan(1);
+  });
+
+  it("are a test's storms while it does", () => {
+    expect(callsOf(trial)).toEqual(callsOf({ ...trial, maxStallMs: undefined }));
+  });
+});

@@ -17,6 +17,7 @@ export interface OpeningSearch extends StoreSearch {
   /** It has `availableWithMajority`. */
   readonly declaresMajority?: boolean;
   readonly hasFixedPrimary?: boolean;
+  readonly isLeaderless?: boolean;
   /** Empty if all nodes are alike. */
   readonly roles: readonly (Role & { readonly syncsLater?: boolean; readonly raft?: boolean })[];
 }

@@ -8,6 +8,7 @@ import {
   awaitMajority,
   briefMs,
   hasSmallerValues,
+  repeated,
   type Script,
   type Step,
   stormsStrikeWith,
@@ -16,6 +17,7 @@ import {
 
 /** Long enough for a node to install a snapshot. */
 const installMs = 1_500;
+const maxCandidacies = 4;
 
 export function cutOff(search: OpeningSearch, ...nodes: NodeName[]): Aim | undefined {
   return aimAt(search, 'partition', [nodes, search.nodeNames.filter((name) => !nodes.includes(name))]);
@@ -68,6 +70,23 @@ export function membershipChange(search: OpeningSearch): Script {
   const loss = aimAt(search, 'partition', 'leader') ?? aimAt(search, 'kill', 'primaries');
   const steps = [...strike(change, ...strike(loss, failoverMsOf(search))), ...strike(loss, awaitWriteCall)];
   return { steps, workloads: ['register'], hasSmallThresholds: hasSmallerValues(search) };
+}
+
+/**
+ * The leader's clients fill its log while it is cut off. Its successor is cut off right after its first write, so the third node gets a
+ * request from a candidate whose log is longer, but older. It has several rounds, since that node may campaign first.
+ */
+export function staleCandidate(search: OpeningSearch): Script {
+  const aim = aimAt(search, 'partition', 'each-leader');
+  if (aim === undefined) return { steps: [] };
+  const round = (): readonly Step[] => [
+    { inject: aim },
+    awaitWriteCall,
+    ...strike(aim, awaitWriteCall),
+    briefMs,
+  ];
+  const steps = repeated(search, round, maxCandidacies);
+  return { steps, workloads: ['register', 'kv'], concurrency: 30, minRate: 40 };
 }
 
 export function crashedVoter(search: OpeningSearch): Script {

@@ -129,9 +129,9 @@ describe('the rest of the opening', () => {
       'isolated leader',
       'lagging follower',
       'small thresholds and catching up',
+      'snapshot for a deposed leader',
       'healthy majority',
       'other settings',
-      'snapshot for a deposed leader',
     ]);
     expect(names(services)).toEqual(['failing dependencies', 'long outage']);
     expect(names({ faults: ['clock'] })).toEqual([]);
@@ -247,7 +247,7 @@ describe('the rest of the opening', () => {
   it('has more trials of storms for a Raft store that costs less', () => {
     const trials = (callsPerSecond: number) =>
       names({ declaresRaft: true, callsPerSecond }).filter((name) => name === 'more storms').length;
-    expect([50_000, 2_000, 500].map(trials)).toEqual([1, 3, 4]);
+    expect([50_000, 2_000, 500].map(trials)).toEqual([1, 2, 3]);
   });
 
   it('has further storms, but no crashed voter, for a bundled Raft store', () => {
@@ -260,12 +260,60 @@ describe('the rest of the opening', () => {
     const timing = { startMs: 500, latencyMs: 5, failoverMs: 300 };
     const loads = (environment: string) =>
       later({ declaresRaft: true, timing, fixed: { environment } })
-        .filter(({ parts }) => parts.some((name) => name.endsWith('storms')))
+        .filter(({ parts }) => parts.some((name) => /storms|elections/.test(name)))
         .map(({ config }) => [config.rate, config.timeLimitMs]);
     const heavy = [27, 19_500];
-    const light = [10, 48_300];
-    expect(loads('sim')).toEqual([heavy, light, heavy, heavy, light]);
+    const [light, long] = [
+      [10, 19_500],
+      [10, 48_300],
+    ];
+    expect(loads('sim')).toEqual([heavy, light, heavy, heavy, long]);
     expect(loads('local')).toEqual([heavy, heavy, heavy, heavy, heavy]);
+  });
+
+  it.each<Partial<OpeningSearch>>([{ declaresRaft: true }, { isLeaderless: true }])(
+    'runs every part once before any runs again (%j)',
+    (traits) => {
+      const faults = [...cluster.faults, 'crash-voter', 'long-delay'];
+      const repeats = names({ ...traits, faults, callsPerSecond: 500 }).map((name) =>
+        name.startsWith('more'),
+      );
+      expect(repeats).toContain(true);
+      expect(repeats.indexOf(true)).toBe(repeats.lastIndexOf(false) + 1);
+    },
+  );
+
+  it.each([
+    [['n1', 'n2', 'n3'], 'n1:n3', 'n2'],
+    [['n1', 'n2', 'n3', 'n4', 'n5'], 'n1,n2:n4,n5', 'n3'],
+  ])(
+    'restarts the one node of %j that both sides of a cut need, if there is no leader',
+    (nodeNames, cut, bridge) => {
+      const config = part('restarted bridge', { isLeaderless: true, nodeNames });
+      expect(injectionsOf(config)).toEqual([`start-partition ${cut}`, ...Array(30).fill(`kill ${bridge}`)]);
+      expect(callsOf(config).at(-2)).toBe('stop-partition');
+      expect(config).toMatchObject({ concurrency: 20 * nodeNames.length, opsPerKey: 4, rereadKeys: true });
+    },
+  );
+
+  it('has no bridge for a store with a leader, or without both of its faults', () => {
+    expect(names()).not.toContain('restarted bridge');
+    for (const faults of [['partition'], ['kill']])
+      expect(names({ isLeaderless: true, faults })).not.toContain('restarted bridge');
+  });
+
+  it('delays the messages of one node after another, unless the campaign lacks that fault', () => {
+    const calls = injectionsOf(part('late messages', { faults: ['long-delay'] }));
+    expect(calls.slice(0, 4)).toEqual(
+      ['n1:n2,n3', 'n2:n1,n3', 'n3:n1,n2', 'n1:n2,n3'].map((sides) => `start-long-delay ${sides}`),
+    );
+    expect(names()).not.toContain('late messages');
+  });
+
+  it("cuts off a leader's successor before it heals the leader", () => {
+    const cut = ['start-partition each-leader', 'await-write'];
+    const calls = callsOf(part('stale candidate', { declaresRaft: true }));
+    expect(calls.slice(0, 5)).toEqual([...cut, ...cut, 'stop-partition']);
   });
 
   it("aims at each of Raft's situations", () => {
@@ -280,7 +328,7 @@ describe('the rest of the opening', () => {
 
   it('has small thresholds only where a node must catch up', () => {
     expect(later(withoutCuts).map(({ config }) => config.settings?.split(',')[1])).toEqual(
-      [10, 1000, 10, 10, 1000, 1000, 10].map((value) => `snapshotEntries=${value}`),
+      [10, 1000, 10, 10, 10, 1000, 1000].map((value) => `snapshotEntries=${value}`),
     );
   });
 
@@ -301,8 +349,8 @@ describe('the rest of the opening', () => {
       'isolated leader + healthy majority',
       'lagging follower',
       'small thresholds and catching up',
-      'other settings',
       'snapshot for a deposed leader',
+      'other settings',
     ]);
   });
 

@@ -157,7 +157,15 @@ function chooseWorkload(
 
 function configOf(
   search: OpeningSearch,
-  { steps, workloads, hasSmallThresholds, settings: chosen = {}, concurrency = 12, version }: Script,
+  {
+    steps,
+    workloads,
+    hasSmallThresholds,
+    settings: chosen = {},
+    concurrency = 12,
+    version,
+    hasShortLivedKeys,
+  }: Script,
   workload: SearchedWorkload,
   seed: number,
   load: DrawnSettings,
@@ -171,7 +179,7 @@ function configOf(
     ([name, values]) =>
       `${name}=${chosen[name] ?? ((hasSmallThresholds && smallestOf(values)) || values[0])}`,
   );
-  const looksForLoss = workloads?.some((name) => name === lossWorkloads[0]) === true;
+  const looksForLoss = hasShortLivedKeys ?? workloads?.some((name) => name === lossWorkloads[0]) === true;
   return trialConfig({ ...search, fixed }, workload, seed, {
     nodes,
     nemesis: entriesOf(steps),

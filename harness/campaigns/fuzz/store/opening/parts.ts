@@ -48,6 +48,8 @@ export interface Script {
   readonly onlyWorkload?: string;
   /** Its settings have their smallest values instead of their defaults. */
   readonly hasSmallThresholds?: boolean;
+  /** Each register gets only a few calls, and is read again later. Parts that look for lost writes always have that. */
+  readonly hasShortLivedKeys?: boolean;
   /** These settings have these values. */
   readonly settings?: Readonly<Record<string, string>>;
   /** These take the place of the test settings that the opening would choose. */
@@ -93,9 +95,13 @@ export function strike(aim: Aim | undefined, ...during: readonly Step[]): readon
 }
 
 /** As many rounds as the store's cost allows. Each waits for the store to get over a fault. */
-function repeated(search: OpeningSearch, round: (index: number) => readonly Step[]): readonly Step[] {
+export function repeated(
+  search: OpeningSearch,
+  round: (index: number) => readonly Step[],
+  maxRounds = rounds.max,
+): readonly Step[] {
   const count = Math.floor((affordableMs(search) / lengthOf(search, [...round(0), ...round(1)])) * 2);
-  const length = Math.min(rounds.max, Math.max(rounds.min, count));
+  const length = Math.min(maxRounds, Math.max(rounds.min, count));
   return Array.from({ length }, (_, index) => round(index)).flat();
 }
 
