@@ -192,7 +192,7 @@ const hashicorpRaftBugs: readonly KnownBug[] = [
     about: '#697: a deposed leader installs snapshots forever',
     matches: (found) =>
       printed(found, /did not catch up.* was sent a snapshot/) ||
-      (printed(found, /healthy majority served nothing/) && keepsInstallingSnapshots(found)),
+      (printed(found, /healthy majority served nothing|did not recover/) && keepsInstallingSnapshots(found)),
   },
 ];
 
