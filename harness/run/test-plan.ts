@@ -91,7 +91,7 @@ export interface TestPlan {
   readonly avoidRefusals?: boolean;
   /** The number of closing laps after the recovery timeout, even if the system has recovered. */
   readonly extraLaps?: number;
-  /** As JSON, the calls and errors of other warm-ups. */
+  /** As JSON, the calls and errors of runs without faults. */
   readonly backgroundErrors?: string;
   /** A finding of version 0.8.0 may rest on a small rise in a usual error, and must still fail. */
   readonly samplesSmallRises?: boolean;

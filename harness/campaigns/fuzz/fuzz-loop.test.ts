@@ -50,6 +50,7 @@ async function campaign(
   const fromCorpus: number[] = [];
   const timeUps: LeftOut[] = [];
   const unfinished: number[] = [];
+  const unsettled: number[] = [];
   const checked: number[] = [];
   const started: number[] = [];
   const draw = (seed: number): PlannedTrial => ({
@@ -89,6 +90,7 @@ async function campaign(
       observe: () => ({ ...unobserved, onChecked: ({ seed }) => void checked.push(seed) }),
       withAcceptance: (line) => line,
       onInterrupted: async ({ line }) => void unfinished.push(line.seed),
+      onUnsettled: ({ seed }) => void unsettled.push(seed),
       onTimeUp: (left) => void timeUps.push(left),
       async record(_, line, isFromCorpus) {
         lines.push(line);
@@ -103,6 +105,7 @@ async function campaign(
     started,
     checked,
     unfinished,
+    unsettled,
     left: timeUps[0],
     seeds: lines.map(({ seed }) => seed),
   };
@@ -112,7 +115,8 @@ describe('a trial that stops in doubt', () => {
   const options = { opening: [101, 102, 103], doubtful: [101, 2], lastSeed: 3, jobs: 1 };
 
   it('runs again once the opening is over, and counts once', async () => {
-    const { started, seeds, lines, ended } = await campaign(validTrial, options);
+    const { started, seeds, lines, ended, unsettled } = await campaign(validTrial, options);
+    expect(unsettled).toEqual([]);
     expect(started).toEqual([101, 102, 103, 101, 1, 2, 2, 3]);
     expect([ended, seeds]).toEqual(['finished', [102, 103, 101, 1, 2, 3]]);
     expect(lines.at(-1)?.totalTrials).toBe(6);
@@ -130,8 +134,12 @@ describe('a trial that stops in doubt', () => {
   });
 
   it('keeps an interrupted campaign from having finished', async () => {
-    const { seeds, ended } = await campaign(validTrial, { ...options, lastSeed: 0, interruptAt: 103 });
-    expect([ended, seeds]).toEqual(['interrupted', [102, 103]]);
+    const { seeds, ended, unsettled } = await campaign(validTrial, {
+      ...options,
+      lastSeed: 0,
+      interruptAt: 103,
+    });
+    expect([ended, seeds, unsettled]).toEqual(['interrupted', [102, 103], [101]]);
   });
 });
 

@@ -19,6 +19,8 @@ export interface LoopHooks {
   /** Called at the end, if the time limit has left anything out. */
   readonly onTimeUp?: (left: LeftOut) => void;
   readonly onDeferred?: (trial: PlannedTrial) => void;
+  /** Called at the end, for each deferred trial that the campaign has not settled. */
+  readonly onUnsettled?: (trial: PlannedTrial) => void;
   /** Marks the violations that the configuration accepts. */
   readonly withAcceptance: (line: TrialLine) => TrialLine;
   /** Called in order, for each trial that counts. */
@@ -55,6 +57,7 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
   const cutOff: Scheduled[] = [];
   const unstarted: Scheduled[] = [];
   const deferred: Scheduled[] = [];
+  const unsettled = new Set<PlannedTrial>();
   /** The campaign has no verdict without them, so they start even if its time is up. */
   function* takeDeferred(): Generator<Scheduled> {
     while (deferred.length > 0) {
@@ -87,10 +90,17 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
     using observer = observe(scheduled.trial);
     try {
       const { trial, wasDeferred = false } = scheduled;
-      const finished = await trial.run({ signal: stop, deadline, observer, wasDeferred });
+      const finished = await trial.run({
+        signal: stop,
+        deadline,
+        observer,
+        mayDefer: !wasDeferred,
+        wasDeferred,
+      });
       if (finished.isDeferred === true && !stop.aborted) {
         await finished[Symbol.asyncDispose]();
         deferred.push({ ...scheduled, wasDeferred: true });
+        unsettled.add(trial);
         hooks.onDeferred?.(trial);
         return undefined;
       }
@@ -130,6 +140,7 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
       if (isUnfinished && signal.aborted) await onInterrupted?.(ran.finished);
       if ((ended !== undefined && !isNews) || isUnfinished) continue;
       if (ran.finished.line.isCutOff === true) cutOff.push(ran);
+      unsettled.delete(ran.trial);
       counts.recorded++;
       counts.reruns += results.length - 1;
       const totalTrials = counts.recorded + counts.reruns;
@@ -143,6 +154,7 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
     enough.abort();
   }
   if (errors.length > 0) throw errors[0];
+  for (const trial of unsettled) hooks.onUnsettled?.(trial);
   const unfinished = [...cutOff, ...unstarted];
   if (unfinished.length > 0)
     onTimeUp?.(leftOut(head, unfinished, unstarted.length > 0 ? nextSeed : undefined, plan));

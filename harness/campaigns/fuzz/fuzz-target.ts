@@ -65,7 +65,9 @@ export interface TrialControl {
   /** The end of the campaign's time. It cuts off the trial, unless that is overdue. */
   readonly deadline?: AbortSignal | undefined;
   readonly observer?: TrialObserver | undefined;
-  /** It runs again to settle a doubt about its recovery, and counts as overdue from its start. */
+  /** The trial should stop if it would take long to settle a doubt about its recovery. */
+  readonly mayDefer?: boolean;
+  /** It runs again to settle such a doubt, and counts as overdue from its start. */
   readonly wasDeferred?: boolean;
 }
 

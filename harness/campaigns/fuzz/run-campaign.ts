@@ -20,7 +20,7 @@ import { CampaignRecorder } from './campaign-recorder.ts';
 import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
-import type { FuzzTarget, ObserveTrial } from './fuzz-target.ts';
+import type { FuzzTarget, ObserveTrial, PlannedTrial } from './fuzz-target.ts';
 import { missedOpening, noRandomTrials } from './missed-opening.ts';
 import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
@@ -140,7 +140,8 @@ export async function runCampaign(
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
       onDeferred: (trial) =>
-        say(`${trialName(trial)} may have had more errors after its faults, so it will run again`),
+        say(`${trialName(trial)} may have more errors after its faults than before, so it will run again`),
+      onUnsettled: (trial) => recorder.omissions.push(unsettledDoubt(trial)),
       withAcceptance: (line) => withAcceptance(line, prepared),
       onInterrupted: (trial) => recorder.keepInterrupted(trial),
       async record(trial, ran, isFromCorpus) {
@@ -194,6 +195,15 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
       say(why);
     },
     [Symbol.dispose]: () => clearInterval(timer),
+  };
+}
+
+function unsettledDoubt(trial: PlannedTrial): Omission {
+  return {
+    level: 'warning',
+    kind: 'other',
+    name: `the errors after the faults of ${trialName(trial)}`,
+    why: 'they may have become more frequent, but the campaign ended before it ran that trial again',
   };
 }
 

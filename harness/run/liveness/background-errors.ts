@@ -1,12 +1,12 @@
-// The errors of earlier warm-ups, which one short warm-up may lack by chance. A campaign pools them, and passes them to each trial as
-// `--background-errors`, so that the trial repeats without the campaign. They can acquit a closing lap, but never convict one. Pure.
+// The errors that a store has without faults, and that one short warm-up may lack by chance. A campaign passes them to its trials as
+// `--background-errors`, so that these repeat without the campaign. They can acquit a closing lap, but never convict one. Pure.
 
 import * as v from 'valibot';
 import type { History } from '../../../checkers/history/history.ts';
 import type { JudgedPlan, RecordedExit } from '../verdict/recorded-facts.ts';
 import { Timeline } from '../verdict/timeline.ts';
 import { callsBetween } from './ended-calls.ts';
-import { baselineOf, readCalls } from './read-laps.ts';
+import { readCalls } from './read-laps.ts';
 import { pooled, type Tally, tallyOfWarmUp } from './tally.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -25,14 +25,15 @@ interface Recorded {
   readonly exits: readonly RecordedExit[];
 }
 
-/** The run's warm-up, on all nodes together. If nothing disturbed the run, its closing laps count too. */
+/**
+ * The closing laps of a run without faults, on all nodes together, up to any exit. The warm-up is left out, because a hiccup at the start
+ * would excuse an error that lasts.
+ */
 export function tallyBackground({ plan, history, exits }: Recorded): Tally {
   const timeline = new Timeline(history, plan, exits);
-  const isUndisturbed = !timeline.hasFaults && timeline.firstExitAt === Infinity;
-  const calls = isUndisturbed
-    ? callsBetween(history, plan, 0, timeline.indexOf('final'))
-    : baselineOf(timeline, plan);
-  const tally = tallyOfWarmUp(readCalls(calls, plan, timeline));
+  const laps = callsBetween(history, plan, timeline.healIndex, timeline.indexOf('final'));
+  const undisturbed = laps.filter(({ time }) => time < timeline.firstExitAt);
+  const tally = tallyOfWarmUp(readCalls(undisturbed, plan, timeline));
   return pooled([tally.map((service) => ({ ...service, node: anyNode }))]);
 }
 

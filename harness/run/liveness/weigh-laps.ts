@@ -20,7 +20,7 @@ export interface Doubts {
   readonly rises: readonly Rise[];
 }
 
-/** `background` are the warm-ups of other runs. Their load may have been lighter, so the run's own warm-up can still acquit by itself. */
+/** `background` are the laps of runs without faults. Their load may have been lighter, so the run's own warm-up can still acquit by itself. */
 export function doubtsOf(series: LapSeries, background?: Tally): Doubts {
   const baselines = background === undefined ? [series] : [series, withUsualCalls(series, background)];
   const usualErrors = baselines.flatMap(usualErrorsOf);

@@ -110,6 +110,7 @@ export const tooFewCalls = {
     const isUndecided = answer === undefined ? isOpen(failure) : answer === 'open';
     return (
       isUndecided &&
+      control?.isPartial !== true &&
       !isNewError(failure, control) &&
       'the error also occurs without faults, and the calls are too few to tell whether it became more frequent'
     );

@@ -173,7 +173,7 @@ async function withinLimits<Recorded>(
 ): Promise<Limited<Recorded>> {
   using stop = new TrialStop(control);
   // A trial in real time is never deferred, because another run would not repeat its doubt.
-  if (control.wasDeferred !== true) stop.whenInDoubt();
+  if (control.mayDefer === true) stop.whenInDoubt();
   using limit = new CpuLimit(maxCpuMs, async (limitMs) => {
     const reason = `stopped at the CPU limit of ${formatDurationMs(limitMs)}; raise it with --trial-cpu`;
     if (limitMs > maxCpuMs) stop.now(reason);

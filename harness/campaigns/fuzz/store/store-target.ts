@@ -104,7 +104,8 @@ export async function storeTarget(
             using observer = observe(trials.planned(test));
             const onActivity = (activity: Activity): void =>
               observer.onActivity(() => `measuring, ${activity() ?? 'running'}`);
-            return await trials.run(test, { signal, observer: { ...observer, onActivity } });
+            const mayDefer = hasOpening(plan);
+            return await trials.run(test, { signal, observer: { ...observer, onActivity }, mayDefer });
           },
           signal,
           say,

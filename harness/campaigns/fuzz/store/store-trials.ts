@@ -11,6 +11,7 @@ import type { Omission } from '../../runner/omission.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { PlannedTrial, TrialControl, TrialResult } from '../fuzz-target.ts';
 import type { TrialLine } from '../trial-line.ts';
+import { LapPool, withOnlyLaps } from './lap-pool.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import { isDiskless, type Measured } from './remembered-probe.ts';
 import { replanTest, type StoreTest } from './replan-test.ts';
@@ -20,7 +21,6 @@ import { pointlessWithoutDisk } from './searched-faults.ts';
 import { runStoreTrial, type StoreTrial, type TrialExecutor } from './store-trial.ts';
 import { withNamedTargets } from './trial-coverage.ts';
 import { UnreadableTrials } from './unreadable-store.ts';
-import { WarmUpPool, withOnlyLaps } from './warm-up-pool.ts';
 
 interface Setup {
   /** The system's name. */
@@ -45,7 +45,7 @@ export class StoreTrials {
   readonly #reached = new Map<string, number>();
   /** The faults that were dropped because the environment cannot inject them. */
   readonly #impossible = new Set<string>();
-  readonly #warmUps = new WarmUpPool();
+  readonly #laps = new LapPool();
   #hasServed = false;
 
   constructor(search: OpeningSearch, setup: Setup) {
@@ -93,6 +93,8 @@ export class StoreTrials {
   async #settle(test: StoreTest, control: TrialControl): Promise<StoreTrial> {
     const withoutFaults = await this.run({ config: withOnlyLaps(test.config) }, control);
     if (withoutFaults.hasNewViolation === true) return withoutFaults;
+    const saved = await withoutFaults.readRun?.();
+    if (saved !== undefined) this.#laps.add(test.config, tallyBackground(saved));
     await withoutFaults[Symbol.asyncDispose]();
     return this.run(test, control);
   }
@@ -120,13 +122,11 @@ export class StoreTrials {
     const onChecked = (line: TrialLine): void => {
       if (!this.#mayBeFailedStart(line)) control.observer?.onChecked(namedLine(line));
     };
-    const informed = this.#warmUps.applyTo(continuingAfterKnown(config, system, expected, this.#found));
+    const informed = this.#laps.applyTo(continuingAfterKnown(config, system, expected, this.#found));
     const trial = await this.#execute(informed, {
       ...control,
       observer: control.observer && { ...control.observer, onChecked },
     });
-    const saved = await trial.readRun?.();
-    if (saved !== undefined) this.#warmUps.add(config, tallyBackground(saved));
     if (trial.isDeferred === true) return { ...trial, line: namedLine(trial.line) };
     this.unreadable.add(trial.line, trial.isUnreadable === true);
     // A fixed range of seeds draws the same trials whatever it finds.

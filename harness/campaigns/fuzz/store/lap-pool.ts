@@ -1,7 +1,7 @@
-// Collects what a campaign's trials saw without faults, for the trials after them. Pure.
+// Collects the laps that a campaign has run without faults, for the trials after them. Pure.
 //
 // Errors depend on the load: a store may have no timeout at 40 calls a second, and one in seven at 240. A trial therefore gets only the
-// errors of loads that were no heavier than its own, and none of the warm-ups without errors, which would only dilute them.
+// errors of loads that were no heavier than its own. Runs without errors are left out, since they would only dilute the others.
 
 import { defined } from '../../../core/defined.ts';
 import { concurrencyOf } from '../../../plan/flags/concurrency.ts';
@@ -10,18 +10,16 @@ import { formatBackground } from '../../../run/liveness/background-errors.ts';
 import { pooled, shareOf, type Tally } from '../../../run/liveness/tally.ts';
 import { nodeCount, type TrialConfig } from './search-space.ts';
 
-export class WarmUpPool {
-  /** A trial that runs again repeats its warm-up, which counts only once. */
-  readonly #byTrial = new Map<string, { readonly config: TrialConfig; readonly tally: Tally }>();
+export class LapPool {
+  readonly #runs: { readonly config: TrialConfig; readonly tally: Tally }[] = [];
 
   add(config: TrialConfig, tally: Tally): void {
-    const trial = JSON.stringify([config.seed, config.workload, config.nemesis]);
-    if (shareOf(tally).errors > 0) this.#byTrial.set(trial, { config, tally });
+    if (shareOf(tally).errors > 0) this.#runs.push({ config, tally });
   }
 
   /** The same test, with the errors that it may have without any fault. */
   applyTo(config: TrialConfig): TrialConfig {
-    const comparable = [...this.#byTrial.values()].filter((each) => isNoHeavier(each.config, config));
+    const comparable = this.#runs.filter((each) => isNoHeavier(each.config, config));
     const backgroundErrors = formatBackground(pooled(comparable.map(({ tally }) => tally)));
     return { ...config, ...defined({ backgroundErrors }) };
   }
