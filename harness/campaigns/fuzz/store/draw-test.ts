@@ -1,6 +1,7 @@
 // Derives a store's test from a `faultline fuzz` seed.
 
 import { actions } from '../../../../checkers/actions/steps.ts';
+import { liveness } from '../../../../checkers/faults/liveness.ts';
 import { defaultDeadlineMs } from '../../../../workloads/actions.ts';
 import { Stream } from '../../../core/random.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
@@ -48,6 +49,8 @@ export const drawnSettings = [
 ] as const;
 
 export type DrawnSettings = Pick<SavedConfig, (typeof drawnSettings)[number]>;
+
+const maxClientsPerNode = 10;
 
 /** Each choice has a stream, so that a new choice does not change the others. */
 export function drawTest(search: StoreSearch, seed: number): TrialConfig {
@@ -107,10 +110,24 @@ export function trialConfig(
     // The opening has the campaign's failovers.
     ...(hasRandomPartitions && { failoverTimeoutMs: 0 }),
     ...search.fixed,
+    ...(isCrowded(drawn) && onlySafety(search.fixed)),
     stopOnCrash: true,
     ...(workload.endsEarly === true && { failFast: true }),
     seed,
   };
+}
+
+/** A correct store may limit its connections to fewer clients than a trial needs to expose a race. */
+function isCrowded({ concurrency, nodes = 3 }: DrawnSettings): boolean {
+  return typeof concurrency === 'number' && concurrency > maxClientsPerNode * Math.max(3, nodeCount(nodes));
+}
+
+/** Which clients get a connection is chance, so how well the store serves them after a fault shows nothing. */
+function onlySafety({
+  without = [],
+  allow = [],
+}: StoreSearch['fixed']): Pick<SavedConfig, 'without' | 'allow'> {
+  return { without: [...new Set([...without, 'laps'])], allow: [...new Set([...allow, liveness])] };
 }
 
 /** Adjusts the drawn settings that depend on one which the user has fixed. */

@@ -15,7 +15,7 @@ const loads = {
   /** Long logs and frequent reads show most bugs soonest. */
   heavy: { callsPerElection: 8, minRate: 8, lengthFactor: 1 },
   /** Logs stay close, so elections are contested, which shows bugs in voting. */
-  light: { callsPerElection: 3, minRate: 4, lengthFactor: 1 },
+  light: { callsPerElection: 3, minRate: 4, lengthFactor: 1.5 },
   /** Few calls cost little, so the rarest bugs in voting get more elections. */
   long: { callsPerElection: 3, minRate: 4, lengthFactor: 2.5 },
 };

@@ -2,8 +2,7 @@
 // expect, and get a retry before its original.
 
 import { aimAt, type OpeningSearch } from './aims.ts';
-import { onManyKeys } from './many-keys.ts';
-import { repeated, type Script, type Step, strike } from './parts.ts';
+import { leaderlessLoad, repeated, type Script, type Step, strike } from './parts.ts';
 
 /** The store's timeout is not known. A delay must often end after it, but before the store gives up on the call. */
 const durationsMs = [300, 600, 300, 1_200, 600, 300, 2_400];
@@ -20,7 +19,7 @@ export function lateMessages(maxRounds: number): (search: OpeningSearch) => Scri
         : [...strike(aim, durationsMs[round % durationsMs.length] as number), restMs];
     };
     const steps = delay(0).length === 0 ? [] : repeated(search, delay, maxRounds);
-    if (isLeaderless === true) return { steps, ...onManyKeys(search) };
+    if (isLeaderless === true) return { steps, ...leaderlessLoad };
     return {
       steps,
       workloads: ['register', 'kv'],

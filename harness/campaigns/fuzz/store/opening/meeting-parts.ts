@@ -86,7 +86,7 @@ export function staleCandidate(search: OpeningSearch): Script {
     briefMs,
   ];
   const steps = repeated(search, round, maxCandidacies);
-  return { steps, workloads: ['register', 'kv'], concurrency: 30, minRate: 40 };
+  return { steps, workloads: ['register', 'kv'], minRate: 40 };
 }
 
 export function crashedVoter(search: OpeningSearch): Script {

@@ -264,7 +264,7 @@ describe('the rest of the opening', () => {
         .map(({ config }) => [config.rate, config.timeLimitMs]);
     const heavy = [27, 19_500];
     const [light, long] = [
-      [10, 19_500],
+      [10, 29_100],
       [10, 48_300],
     ];
     expect(loads('sim')).toEqual([heavy, light, heavy, heavy, long]);
@@ -295,6 +295,15 @@ describe('the rest of the opening', () => {
       expect(config).toMatchObject({ concurrency: 20 * nodeNames.length, opsPerKey: 4, rereadKeys: true });
     },
   );
+
+  it("checks only safety under the bridge's many clients, and keeps the user's exceptions", () => {
+    const changes = { isLeaderless: true, fixed: { environment: 'sim', without: ['rerun'] } };
+    expect(part('restarted bridge', changes)).toMatchObject({
+      without: ['rerun', 'laps'],
+      allow: ['liveness'],
+    });
+    expect(later({ ...changes, ...withoutCuts }).filter(({ config }) => config.allow)).toEqual([]);
+  });
 
   it('has no bridge for a store with a leader, or without both of its faults', () => {
     expect(names()).not.toContain('restarted bridge');

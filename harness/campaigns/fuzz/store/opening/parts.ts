@@ -72,6 +72,14 @@ const measuringFaults = ['power', 'pause', 'freeze', 'kill', 'terminate', 'parti
 /** Their last reads show every write. */
 export const lossWorkloads = ['append', 'wr', 'log', 'kv', 'set'];
 
+/** Without elections, only the calls in progress are at risk, and the next call on a key hides most damage. */
+export const leaderlessLoad: Omit<Script, 'steps'> = {
+  workloads: ['register', 'kv'],
+  opTimeoutMs: 2_000,
+  load: { rate: 300 },
+  hasShortLivedKeys: true,
+};
+
 /** Long enough for clients to try their calls. */
 export const briefMs = 300;
 /** Stores that sync in the background commonly do so once a second. */

@@ -2,11 +2,12 @@
 // in a restart, it accepts the proposals of both.
 
 import { aimAt, firstAim, type OpeningSearch } from './aims.ts';
-import { onManyKeys } from './many-keys.ts';
-import { repeated, type Script, strike } from './parts.ts';
+import { leaderlessLoad, repeated, type Script, strike } from './parts.ts';
 
 /** The calls that have waited for the bridge arrive together, so it crashes soon after its first write. */
 const uptimesMs = [0, 40, 75, 10, 50, 90, 25];
+/** A round of Paxos takes milliseconds, so a crash meets two competing ones only if many keys are busy. A fifth as many hardly ever do. */
+const clientsPerNode = 20;
 
 export function restartedBridge(
   crashes: readonly string[],
@@ -20,6 +21,10 @@ export function restartedBridge(
     const crash = firstAim(search, crashes, (_, fault) => aimAt(search, fault, bridge));
     if (cut === undefined || crash === undefined) return { steps: [] };
     const restart = (round: number) => [uptimesMs[round % uptimesMs.length] as number, ...strike(crash)];
-    return { steps: strike(cut, ...repeated(search, restart, maxRounds)), ...onManyKeys(search) };
+    return {
+      steps: strike(cut, ...repeated(search, restart, maxRounds)),
+      ...leaderlessLoad,
+      concurrency: clientsPerNode * nodeNames.length,
+    };
   };
 }
