@@ -47,3 +47,6 @@ export type LostService = {
   /** Its latest error, without its IDs, if it is an action that is always refused. */
   readonly refusal?: string;
 };
+
+/** Why another closing lap follows one whose errors may be chance. */
+export const doubtReason = 'an error may have become more frequent';

@@ -1,12 +1,11 @@
 // The state of a run in one line: its phase, the active faults, and as many operation counts as fit. Pure.
 
 import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
-import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
+import { awaitRecoveryCall, doubtReason } from '../../checkers/faults/liveness.ts';
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import { addedField } from '../../checkers/history/added-calls.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
-import { doubtReason } from '../run/liveness/laps.ts';
 import { type NemesisEvent, OperationCounts } from '../run/observers/operation-counts.ts';
 import type { Phase } from '../run/phases/fault-script.ts';
 

@@ -8,7 +8,8 @@ import type { FuzzPlan } from './fuzz-plan.ts';
 import type { ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
 import { newViolationsOf, type TrialLine, violationsOf } from './trial-line.ts';
-import { type LeftOut, leftOut, type Scheduled, schedule, scheduleHead } from './trial-schedule.ts';
+import { TrialQueue } from './trial-queue.ts';
+import type { LeftOut, Scheduled } from './trial-schedule.ts';
 
 export interface LoopHooks {
   readonly signal: AbortSignal;
@@ -43,49 +44,19 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
   const lastStartMs = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
-  const counts = { skipped: 0, started: 0, recorded: 0, reruns: 0 };
+  let totalTrials = 0;
   const starts = new FailedStarts(source.didNotStart === true);
   const errors: unknown[] = [];
   const found = new Set<string>();
-  let [isExhausted, hasGivenUp] = [false, false];
   /** A trial that ends the campaign has finished. Saving it takes seconds, in which no other should start. */
   let isDecided = false;
   const endsCampaign = (line: TrialLine): boolean =>
     plan.untilFailure && (line.finding?.kind === 'harness' || newSignatures(line).length > 0);
   let ended: Campaign['ended'];
-  const { head, nextSeed } = scheduleHead(source, plan);
-  const cutOff: Scheduled[] = [];
-  const unstarted: Scheduled[] = [];
-  const deferred: Scheduled[] = [];
-  const unsettled = new Set<PlannedTrial>();
-  /** The campaign has no verdict without them, so they start even if its time is up. */
-  function* takeDeferred(): Generator<Scheduled> {
-    while (deferred.length > 0) {
-      if (stop.aborted || isDecided) return;
-      yield deferred.shift() as Scheduled;
-    }
-  }
-  function* remaining(): Generator<Scheduled> {
-    for (const scheduled of schedule(source, plan, head, nextSeed)) {
-      if (!head.includes(scheduled)) yield* takeDeferred();
-      const hasEnded = scheduled.trial === source.first;
-      if ((stop.aborted || isDecided) && !hasEnded) return;
-      // A saved finding must still get its chance to fail.
-      hasGivenUp = !hasEnded && !scheduled.isFromCorpus && source.isNeverValid?.() === true;
-      if (hasGivenUp) return;
-      if (scheduled.trial.isNeeded?.() === false) {
-        counts.skipped++;
-        continue;
-      }
-      if (performance.now() > lastStartMs && !hasEnded && needsMore?.() !== true) {
-        unstarted.push(scheduled, ...head.slice(counts.skipped + counts.started + 1));
-        break;
-      }
-      counts.started++;
-      yield scheduled;
-    }
-    isExhausted = true;
-  }
+  const queue = new TrialQueue(source, plan, {
+    hasEnded: () => stop.aborted || isDecided,
+    isTimeUp: () => performance.now() > lastStartMs && needsMore?.() !== true,
+  });
   const run = async (scheduled: Scheduled) => {
     using observer = observe(scheduled.trial);
     try {
@@ -99,8 +70,7 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
       });
       if (finished.isDeferred === true && !stop.aborted) {
         await finished[Symbol.asyncDispose]();
-        deferred.push({ ...scheduled, wasDeferred: true });
-        unsettled.add(trial);
+        queue.defer(scheduled);
         hooks.onDeferred?.(trial);
         return undefined;
       }
@@ -118,8 +88,9 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
     }
   };
   async function* runAll() {
-    yield* mapConcurrently(remaining(), plan.jobs, run);
-    yield* mapConcurrently(takeDeferred(), plan.jobs, run);
+    yield* mapConcurrently(queue.takeAll(), plan.jobs, run);
+    // The last trials may have been deferred after the queue had run out.
+    yield* mapConcurrently(queue.takeDeferred(), plan.jobs, run);
   }
   const count = (line: TrialLine, isFromCorpus: boolean): void => {
     for (const signature of newSignatures(line)) found.add(signature);
@@ -139,12 +110,9 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
       const isUnfinished = wasCut && lines.every(isVoid);
       if (isUnfinished && signal.aborted) await onInterrupted?.(ran.finished);
       if ((ended !== undefined && !isNews) || isUnfinished) continue;
-      if (ran.finished.line.isCutOff === true) cutOff.push(ran);
-      unsettled.delete(ran.trial);
-      counts.recorded++;
-      counts.reruns += results.length - 1;
-      const totalTrials = counts.recorded + counts.reruns;
-      const isLast = isExhausted && !wasCut && counts.recorded === counts.started;
+      queue.count(ran, ran.finished.line.isCutOff === true);
+      totalTrials += results.length;
+      const isLast = queue.isFinished && !wasCut;
       for (const { result, line } of results) {
         await record(result, isLast && line === lines.at(-1) ? { ...line, totalTrials } : line, isFromCorpus);
         count(line, isFromCorpus);
@@ -154,12 +122,11 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
     enough.abort();
   }
   if (errors.length > 0) throw errors[0];
-  for (const trial of unsettled) hooks.onUnsettled?.(trial);
-  const unfinished = [...cutOff, ...unstarted];
-  if (unfinished.length > 0)
-    onTimeUp?.(leftOut(head, unfinished, unstarted.length > 0 ? nextSeed : undefined, plan));
-  if (!signal.aborted && (hasGivenUp || source.isNeverValid?.() === true)) ended ??= 'never-valid';
-  return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
+  for (const trial of queue.unsettled) hooks.onUnsettled?.(trial);
+  const left = queue.leftOut();
+  if (left !== undefined) onTimeUp?.(left);
+  if (!signal.aborted && (queue.hasGivenUp || source.isNeverValid?.() === true)) ended ??= 'never-valid';
+  return ended ?? (queue.isFinished ? 'finished' : 'interrupted');
 }
 
 /** An interrupted trial counts if it has found a violation, or had already reached its verdict. */

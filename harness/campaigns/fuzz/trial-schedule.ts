@@ -12,7 +12,7 @@ export interface LeftOut {
   readonly waiting: readonly PlannedTrial[];
 }
 
-type Seeds = Pick<FuzzPlan, 'firstSeed' | 'lastSeed' | 'shard'>;
+export type Seeds = Pick<FuzzPlan, 'firstSeed' | 'lastSeed' | 'shard'>;
 
 export interface Scheduled {
   readonly trial: PlannedTrial;

@@ -1,7 +1,7 @@
 // Waits for one closing lap, and asks for another until the laps settle their comparison with the warm-up. It records what only the
 // running test knows, and leaves the verdict to recovery.ts.
 
-import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
+import { awaitRecoveryCall, doubtReason } from '../../../checkers/faults/liveness.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import { defined } from '../../core/defined.ts';
 import type { Node } from '../../core/environment.ts';
@@ -14,7 +14,7 @@ import type { FaultOutcome } from '../nemesis/nemesis.ts';
 import type { JudgedRun } from '../verdict/excuse.ts';
 import type { Lap } from '../verdict/timeline.ts';
 import { shortfallOf, stalledWrite } from './compare-laps.ts';
-import { crashedReason, doubtReason, type LapSize } from './laps.ts';
+import { crashedReason, type LapSize } from './laps.ts';
 import { isOpen } from './lost-services.ts';
 import type { Tally } from './tally.ts';
 import { needsAnotherLap } from './weigh-laps.ts';

@@ -2,12 +2,7 @@
 // `--background-errors`, so that these repeat without the campaign. They can acquit a closing lap, but never convict one. Pure.
 
 import * as v from 'valibot';
-import type { History } from '../../../checkers/history/history.ts';
-import type { JudgedPlan, RecordedExit } from '../verdict/recorded-facts.ts';
-import { Timeline } from '../verdict/timeline.ts';
-import { callsBetween } from './ended-calls.ts';
-import { readCalls } from './read-laps.ts';
-import { pooled, type Tally, tallyOfWarmUp } from './tally.ts';
+import type { Tally } from './tally.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const countsShape = v.pipe(
@@ -17,25 +12,7 @@ const countsShape = v.pipe(
 const textShape = v.pipe(v.string(), v.parseJson(), v.record(v.string(), countsShape));
 
 /** Another trial may have other nodes, or another leader. */
-const anyNode = '';
-
-interface Recorded {
-  readonly plan: JudgedPlan;
-  readonly history: History;
-  readonly exits: readonly RecordedExit[];
-}
-
-/**
- * The closing laps of a run without faults, on all nodes together, up to any exit. The warm-up is left out, because a hiccup at the start
- * would excuse an error that lasts.
- */
-export function tallyBackground({ plan, history, exits }: Recorded): Tally {
-  const timeline = new Timeline(history, plan, exits);
-  const laps = callsBetween(history, plan, timeline.healIndex, timeline.indexOf('final'));
-  const undisturbed = laps.filter(({ time }) => time < timeline.firstExitAt);
-  const tally = tallyOfWarmUp(readCalls(undisturbed, plan, timeline));
-  return pooled([tally.map((service) => ({ ...service, node: anyNode }))]);
-}
+export const anyNode = '';
 
 /** Undefined unless some error has recurred. A single one gives no rate, and may be a message that never repeats. */
 export function formatBackground(tally: Tally): string | undefined {

@@ -85,8 +85,5 @@ export const closingLaps: OpGenerator = fromState<number | undefined>(0, {
   },
 });
 
-/** Why another lap follows one whose errors may be chance. */
-export const doubtReason = 'an error may have become more frequent';
-
 /** Why a lap is skipped once a crash has decided the run. Saved runs contain this text. */
 export const crashedReason = 'a node crashed';

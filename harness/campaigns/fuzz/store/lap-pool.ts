@@ -1,4 +1,4 @@
-// Collects the laps that a campaign has run without faults, for the trials after them. Pure.
+// Collects the laps that a campaign has run without faults, for the trials after them.
 //
 // Errors depend on the load: a store may have no timeout at 40 calls a second, and one in seven at 240. A trial therefore gets only the
 // errors of loads that were no heavier than its own. Runs without errors are left out, since they would only dilute the others.
@@ -6,8 +6,12 @@
 import { defined } from '../../../core/defined.ts';
 import { concurrencyOf } from '../../../plan/flags/concurrency.ts';
 import { settings } from '../../../plan/settings/settings.ts';
-import { formatBackground } from '../../../run/liveness/background-errors.ts';
-import { pooled, shareOf, type Tally } from '../../../run/liveness/tally.ts';
+import { anyNode, formatBackground } from '../../../run/liveness/background-errors.ts';
+import { callsBetween } from '../../../run/liveness/ended-calls.ts';
+import { readCalls } from '../../../run/liveness/read-laps.ts';
+import { pooled, shareOf, type Tally, tallyOfWarmUp } from '../../../run/liveness/tally.ts';
+import type { SavedRun } from '../../../run/run-directory/read-run.ts';
+import { Timeline } from '../../../run/verdict/timeline.ts';
 import { nodeCount, type TrialConfig } from './search-space.ts';
 
 export class LapPool {
@@ -30,6 +34,18 @@ export function withOnlyLaps(config: TrialConfig): TrialConfig {
   const { faultCalls: _calls, largeValueBytes: _bytes, ...rest } = config;
   const { warmUpMs = 0 } = config;
   return { ...rest, nemesis: ['none'], warmUpMs, timeLimitMs: warmUpMs + 1, extraLaps: 1 };
+}
+
+/**
+ * The closing laps of a run without faults, on all nodes together, up to any exit. The warm-up is left out, because a hiccup at the start
+ * would excuse an error that lasts.
+ */
+export function tallyLaps({ plan, history, exits }: SavedRun): Tally {
+  const timeline = new Timeline(history, plan, exits);
+  const laps = callsBetween(history, plan, timeline.healIndex, timeline.indexOf('final'));
+  const undisturbed = laps.filter(({ time }) => time < timeline.firstExitAt);
+  const tally = tallyOfWarmUp(readCalls(undisturbed, plan, timeline));
+  return pooled([tally.map((service) => ({ ...service, node: anyNode }))]);
 }
 
 function isNoHeavier(earlier: TrialConfig, later: TrialConfig): boolean {

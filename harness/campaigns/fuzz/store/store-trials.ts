@@ -4,14 +4,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
-import { tallyBackground } from '../../../run/liveness/background-errors.ts';
 import { isWrongResult } from '../../runner/attempt.ts';
 import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { PlannedTrial, TrialControl, TrialResult } from '../fuzz-target.ts';
 import type { TrialLine } from '../trial-line.ts';
-import { LapPool, withOnlyLaps } from './lap-pool.ts';
+import { LapPool, tallyLaps, withOnlyLaps } from './lap-pool.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import { isDiskless, type Measured } from './remembered-probe.ts';
 import { replanTest, type StoreTest } from './replan-test.ts';
@@ -94,7 +93,7 @@ export class StoreTrials {
     const withoutFaults = await this.run({ config: withOnlyLaps(test.config) }, control);
     if (withoutFaults.hasNewViolation === true) return withoutFaults;
     const saved = await withoutFaults.readRun?.();
-    if (saved !== undefined) this.#laps.add(test.config, tallyBackground(saved));
+    if (saved !== undefined) this.#laps.add(test.config, tallyLaps(saved));
     await withoutFaults[Symbol.asyncDispose]();
     return this.run(test, control);
   }
