@@ -3,6 +3,8 @@ import { warmUpOf } from '../liveness/lap-series.ts';
 import { risesOf } from '../liveness/rises.ts';
 import { type CountedCall, tallyOf } from '../liveness/tally.ts';
 import { isNewError } from './control-evidence.ts';
+import { tooFewCalls, withoutControl } from './end-excuses.ts';
+import type { EndFailure, JudgedRun } from './excuse.ts';
 
 /** Each call is a node, a function and perhaps an error. */
 function callsOf(text: string): readonly CountedCall[] {
@@ -22,4 +24,20 @@ it.each([
   const rises = risesOf({ ...warmUpOf(callsOf(warmUp)), lead: [], laps, sampledLaps: 1 });
   expect(rises).toHaveLength(1);
   expect(isNewError({ rises: rises.map((rise) => ({ ...rise, isProven: false })) }, undefined)).toBe(isNew);
+});
+
+it('leaves a doubt about a known error to a control run that did not reach its end', () => {
+  const laps = [tallyOf(callsOf('b put, b put busy'))];
+  const warmUp = warmUpOf(callsOf('a get, b put, a put busy, a put'));
+  const failure = {
+    kind: 'errors',
+    signature: '',
+    rises: risesOf({ ...warmUp, lead: [], laps, sampledLaps: 1 }),
+  };
+  const excuseWith = (control: object | undefined) =>
+    [tooFewCalls, withoutControl].find((each) =>
+      each.endFailure(failure as EndFailure, { control, plan: {} } as JudgedRun),
+    );
+  expect(excuseWith(undefined)).toBe(tooFewCalls);
+  expect(excuseWith({ failures: [], errorShares: {}, isPartial: true })).toBe(withoutControl);
 });

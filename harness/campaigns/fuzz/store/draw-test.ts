@@ -50,6 +50,7 @@ export const drawnSettings = [
 
 export type DrawnSettings = Pick<SavedConfig, (typeof drawnSettings)[number]>;
 
+/** The most that any trial has which compares laps. */
 const maxClientsPerNode = 10;
 
 /** Each choice has a stream, so that a new choice does not change the others. */
