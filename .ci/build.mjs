@@ -37,7 +37,7 @@ try {
   await withBuildLock(build);
   await import('../dist/harness/core/clock-skew/build-binary.js');
   await import('../dist/docker/capture/build-binary.js');
-  await import('../dist/harness/environments/simulator/native/build-binary.js');
+  await import('../dist/harness/simulator/native/build-binary.js');
 } catch (error) {
   // The build loads some of the modules. If one of them throws, only the stack says which.
   const isDiagnostic = error.code !== undefined || error.errors !== undefined;

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { inputFiles } from './build-inputs.mjs';
 import { dist, root } from './project.mjs';
 
-const simulator = 'harness/environments/simulator';
+const simulator = 'harness/simulator';
 /** The program's directory, and the file's path in its sources. */
 const nativeSource = /^(.+)\/native\/(.+\.[chS])$/;
 

@@ -11,7 +11,7 @@ const settings =
   /^(?:package(?:-lock)?\.json|tsconfig\.json|vitest\.config\.ts|\.ci\/(?:build|bundle|compile|project)\.mjs)$/;
 
 /** These read the whole repository, through paths that they compute. */
-const repositoryTests = /^harness\/(?:house-rules|pure-directories|docs[\w-]*)\.test\.ts$/;
+const repositoryTests = /^harness\/repository\/(?:house-rules|pure-directories|docs[\w-]*)\.test\.ts$/;
 
 const isModule = (file) => /\.(?:ts|mjs)$/.test(file);
 const isTest = (file) => file.endsWith('.test.ts') && !file.includes('/testdata/');

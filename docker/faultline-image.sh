@@ -29,7 +29,7 @@ npm install --prefix "$context" --ignore-scripts --no-save --no-audit --no-fund 
 rm "$context/$package"
 # What the image needs to compile missing binaries. The compiler is downloaded through the network of the engine's machine.
 mkdir "$context/checkout"
-tar -cf - package.json dist docker/capture/native harness/core/clock-skew/native harness/environments/simulator/native | tar -xf - -C "$context/checkout"
+tar -cf - package.json dist docker/capture/native harness/core/clock-skew/native harness/simulator/native | tar -xf - -C "$context/checkout"
 docker build --quiet --network host --tag "$tag" --file docker/faultline.Dockerfile \
   ${FAULTLINE_BASE_IMAGE:+--build-arg "BASE=$FAULTLINE_BASE_IMAGE"} "$context" >/dev/null
 echo "built $tag; try it with: docker run --rm -v \"\$PWD:/work\" $tag test register --env sim"

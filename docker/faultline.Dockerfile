@@ -8,7 +8,7 @@ FROM ${BASE} AS build
 COPY . /opt/faultline
 RUN set -eu; cd /opt/faultline/checkout; \
     case $(uname -m) in aarch64) architecture=arm64/ ;; *) architecture= ;; esac; \
-    simulator=dist/harness/environments/simulator clock=dist/harness/core/clock-skew capture=dist/docker/capture; \
+    simulator=dist/harness/simulator clock=dist/harness/core/clock-skew capture=dist/docker/capture; \
     binaries="$simulator/${architecture}faultline-simulator $clock/${architecture}faultline-clock $capture/${architecture}faultline-capture"; \
     if ! ls $binaries >/dev/null 2>&1; then \
       apt-get update -qq; \

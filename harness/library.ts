@@ -13,6 +13,7 @@ import type { RunOptions, TestRun } from './api/run.ts';
 import type { System } from './api/system.ts';
 import { fullVerdict } from './campaigns/gate/assert-linearizable.ts';
 import { type ConfigFile, type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
+import { upWithExcuseExits } from './controller/released/excuse-exits.ts';
 import { guardExit } from './core/process/exit-guard.ts';
 import { localEnvironment as localProvider } from './environments/local/provider.ts';
 import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config/config-shape.ts';
@@ -22,9 +23,8 @@ import {
   publishSystem,
   type PublicConfig as TestConfig,
 } from './plan/user-objects/adopt.ts';
-import { upWithExcuseExits } from './run/released/excuse-exits.ts';
-import { hasReport } from './run/run-directory/result-location.ts';
 import { runConfig } from './run-config.ts';
+import { hasReport } from './run-directory/result-location.ts';
 
 export { parseHistory } from '../checkers/formats/read-history-file.ts';
 export { kvChecker } from '../checkers/objects/kv/kv-checker.ts';
@@ -53,8 +53,8 @@ export type { GateConfig, GateTest } from './campaigns/gate/gate-config.ts';
 export * from './checker.ts';
 export { EnvironmentError, UsageError } from './core/errors.ts';
 export { Stream } from './core/random.ts';
-export * from './run/generator/parts.ts';
-export { imperfect, perfect, perfectInfo, quick, simulate } from './run/generator/simulate.ts';
+export * from './generator/parts.ts';
+export { imperfect, perfect, perfectInfo, quick, simulate } from './generator/simulate.ts';
 
 export type { AdapterConfig, PinnedAdapter, TestConfig };
 

@@ -4,19 +4,19 @@ import type { Environment } from './api/environment.ts';
 import type { RunOptions } from './api/run.ts';
 import { untestedProjectWarning } from './campaigns/gate/untested-project.ts';
 import { writeReports } from './check/write-reports.ts';
+import { runTest } from './controller/run-test.ts';
+import type { TestPlan } from './controller/state/test-plan.ts';
+import { survivingErrors } from './controller/state/uncaught-errors.ts';
 import { EnvironmentError } from './core/errors.ts';
 import { rememberStart } from './core/started-here.ts';
-import { linuxSimulator } from './environments/simulator/provider.ts';
 import { requireCurrentBuild } from './loaded-build.ts';
 import { toSavedConfig } from './plan/config/saved-config.ts';
 import type { TestConfig } from './plan/config/test-config.ts';
 import { identityOf } from './plan/config/test-of-run.ts';
 import { planConfig } from './plan/plan-config.ts';
 import { pinAdvice } from './plan/released/pin-advice.ts';
-import { survivingErrors } from './run/failures/uncaught-errors.ts';
-import type { TestRun } from './run/finished-run.ts';
-import { runTest } from './run/run-test.ts';
-import type { TestPlan } from './run/test-plan.ts';
+import type { TestRun } from './run-directory/finished-run.ts';
+import { linuxSimulator } from './simulator/provider.ts';
 import { progress } from './terminal/progress.ts';
 
 interface Finished {

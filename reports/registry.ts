@@ -1,6 +1,6 @@
 // All reports by name, and a function that renders a run with all of them.
 
-import type { TestRun } from '../harness/run/finished-run.ts';
+import type { TestRun } from '../harness/run-directory/finished-run.ts';
 import { counterexampleReport } from './files/counterexample-file.ts';
 import { junitReport } from './files/junit.ts';
 import { markdownReport } from './files/markdown.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { pipe } from '../harness/run/generator/generator.ts';
-import { phases } from '../harness/run/generator/order.ts';
-import { simulate } from '../harness/run/generator/simulate.ts';
-import { none, repeat } from '../harness/run/generator/sources.ts';
-import { onThreads } from '../harness/run/generator/threads.ts';
+import { pipe } from '../harness/generator/generator.ts';
+import { phases } from '../harness/generator/order.ts';
+import { simulate } from '../harness/generator/simulate.ts';
+import { none, repeat } from '../harness/generator/sources.ts';
+import { onThreads } from '../harness/generator/threads.ts';
 import { whileProgressing } from './backlog.ts';
 
 const second = 1e9;

@@ -4,13 +4,7 @@
 import { hasPassed, resultOf } from '../checkers/actions/steps.ts';
 import type { Op } from '../checkers/history/operation.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
-import {
-  earlier,
-  type OpGenerator,
-  pending,
-  type Wrapper,
-  wrapper,
-} from '../harness/run/generator/generator.ts';
+import { earlier, type OpGenerator, pending, type Wrapper, wrapper } from '../harness/generator/generator.ts';
 
 /** An answer that changes for another reason must not keep a run waiting forever, so each action is allowed this long, or more if jobs are slow. */
 const baseMsPerAction = 2_000;

@@ -1,10 +1,10 @@
 // Transfers between accounts while others read all balances. The total never changes, and no balance is negative.
 
-import { untilOk } from '../harness/run/generator/feedback.ts';
-import { pipe } from '../harness/run/generator/generator.ts';
-import { concat } from '../harness/run/generator/order.ts';
-import { mix } from '../harness/run/generator/parallel.ts';
-import { fromFunction, repeat } from '../harness/run/generator/sources.ts';
+import { untilOk } from '../harness/generator/feedback.ts';
+import { pipe } from '../harness/generator/generator.ts';
+import { concat } from '../harness/generator/order.ts';
+import { mix } from '../harness/generator/parallel.ts';
+import { fromFunction, repeat } from '../harness/generator/sources.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 

@@ -3,7 +3,7 @@
 
 import type { Op } from '../checkers/history/operation.ts';
 import { canonicalJson, type Json } from '../checkers/json.ts';
-import { exhausted, type OpGenerator, pending } from '../harness/run/generator/generator.ts';
+import { exhausted, type OpGenerator, pending } from '../harness/generator/generator.ts';
 
 /** How the acknowledged adds and a read are compared: the number of elements, or the sum. */
 export interface Amounts {

@@ -1,8 +1,8 @@
 // Adds to counters and reads them.
 
-import { phases } from '../harness/run/generator/order.ts';
-import { mix } from '../harness/run/generator/parallel.ts';
-import { fromFunction, repeat } from '../harness/run/generator/sources.ts';
+import { phases } from '../harness/generator/order.ts';
+import { mix } from '../harness/generator/parallel.ts';
+import { fromFunction, repeat } from '../harness/generator/sources.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 

@@ -4,11 +4,11 @@ import type { Json } from '../checkers/json.ts';
 import { isDeletableKey } from '../checkers/objects/register/deleted-keys.ts';
 import { isWriteOnceKey } from '../checkers/objects/register/write-once-keys.ts';
 import { groupBy } from '../harness/core/group-by.ts';
-import { pipe, wrapper } from '../harness/run/generator/generator.ts';
-import { informed, limit } from '../harness/run/generator/order.ts';
-import { simulate } from '../harness/run/generator/simulate.ts';
-import { onClients } from '../harness/run/generator/threads.ts';
-import { stagger } from '../harness/run/generator/timing.ts';
+import { pipe, wrapper } from '../harness/generator/generator.ts';
+import { informed, limit } from '../harness/generator/order.ts';
+import { simulate } from '../harness/generator/simulate.ts';
+import { onClients } from '../harness/generator/threads.ts';
+import { stagger } from '../harness/generator/timing.ts';
 import { registerWorkload } from './register.ts';
 import { smallestSize, type WorkloadSize } from './registry.ts';
 

@@ -7,8 +7,8 @@ import type { Call, Op } from '../checkers/history/operation.ts';
 import { deletableKey, isDeletableKey } from '../checkers/objects/register/deleted-keys.ts';
 import type { Stream } from '../harness/core/random.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
-import { type Wrapper, wrapper } from '../harness/run/generator/generator.ts';
-import { marked } from '../harness/run/generator/marks.ts';
+import { type Wrapper, wrapper } from '../harness/generator/generator.ts';
+import { marked } from '../harness/generator/marks.ts';
 import { nthValue, type ValueMode } from './register-writes.ts';
 
 /** The number of other reads between two of these reads, and of other writes between two of these changes. */

@@ -1,6 +1,6 @@
 // Sends strings that a node must echo back.
 
-import { fromFunction } from '../harness/run/generator/sources.ts';
+import { fromFunction } from '../harness/generator/sources.ts';
 import type { WorkloadParts } from './registry.ts';
 
 export function echoWorkload(): WorkloadParts {

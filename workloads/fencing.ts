@@ -3,8 +3,8 @@
 
 import type { Process } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
-import type { OpGenerator } from '../harness/run/generator/generator.ts';
-import { fromState } from '../harness/run/generator/sources.ts';
+import type { OpGenerator } from '../harness/generator/generator.ts';
+import { fromState } from '../harness/generator/sources.ts';
 import { type HolderPause, onLocks } from './lock-clients.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 

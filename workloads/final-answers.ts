@@ -1,12 +1,12 @@
 // Each client's last call at the end of a run, which shows the final state on each node.
 
 import type { Call } from '../checkers/history/operation.ts';
-import { onUpdate, untilOk } from '../harness/run/generator/feedback.ts';
-import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
-import { limit } from '../harness/run/generator/order.ts';
-import { repeat } from '../harness/run/generator/sources.ts';
-import { eachThread } from '../harness/run/generator/threads.ts';
-import { delay, timeLimit } from '../harness/run/generator/timing.ts';
+import { onUpdate, untilOk } from '../harness/generator/feedback.ts';
+import { type OpGenerator, pipe } from '../harness/generator/generator.ts';
+import { limit } from '../harness/generator/order.ts';
+import { repeat } from '../harness/generator/sources.ts';
+import { eachThread } from '../harness/generator/threads.ts';
+import { delay, timeLimit } from '../harness/generator/timing.ts';
 
 /** So that a node that is still starting is not flooded with requests. */
 const pauseMs = 100;

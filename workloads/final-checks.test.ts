@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Stream } from '../harness/core/random.ts';
-import { invocations, simulate } from '../harness/run/generator/simulate.ts';
-import { none } from '../harness/run/generator/sources.ts';
+import { invocations, simulate } from '../harness/generator/simulate.ts';
+import { none } from '../harness/generator/sources.ts';
 import { actionsWorkload } from './actions.ts';
 
 it.each([0, 1, 2])('retries an eventually property on node %i until it holds there too', (lagging) => {

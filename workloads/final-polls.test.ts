@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Op, Outcome } from '../checkers/history/operation.ts';
-import { pipe } from '../harness/run/generator/generator.ts';
-import { informed } from '../harness/run/generator/order.ts';
-import { simulate } from '../harness/run/generator/simulate.ts';
-import { sequence } from '../harness/run/generator/sources.ts';
-import { onClients } from '../harness/run/generator/threads.ts';
+import { pipe } from '../harness/generator/generator.ts';
+import { informed } from '../harness/generator/order.ts';
+import { simulate } from '../harness/generator/simulate.ts';
+import { sequence } from '../harness/generator/sources.ts';
+import { onClients } from '../harness/generator/threads.ts';
 import { finalPolls } from './final-polls.ts';
 
 /** Sends one record, which `poll` may deliver. Returns the completions of the final polls. */

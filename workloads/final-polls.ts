@@ -3,7 +3,7 @@
 
 import type { Op } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
-import { exhausted, type OpGenerator, pending, type Thread } from '../harness/run/generator/generator.ts';
+import { exhausted, type OpGenerator, pending, type Thread } from '../harness/generator/generator.ts';
 
 /** After a poll that returned nothing or failed. */
 const retryNanos = 0.1e9;

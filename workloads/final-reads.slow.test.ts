@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { pipe, wrapper } from '../harness/run/generator/generator.ts';
-import { informed } from '../harness/run/generator/order.ts';
-import { simulate } from '../harness/run/generator/simulate.ts';
-import { none, sequence } from '../harness/run/generator/sources.ts';
-import { eachThread, onClients, onNemesis } from '../harness/run/generator/threads.ts';
+import { pipe, wrapper } from '../harness/generator/generator.ts';
+import { informed } from '../harness/generator/order.ts';
+import { simulate } from '../harness/generator/simulate.ts';
+import { none, sequence } from '../harness/generator/sources.ts';
+import { eachThread, onClients, onNemesis } from '../harness/generator/threads.ts';
 import { readsOnEachNode } from './final-reads.ts';
 
 const withNodes = wrapper(undefined, {

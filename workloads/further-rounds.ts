@@ -8,9 +8,9 @@ import {
   pending,
   type Wrapper,
   wrapper,
-} from '../harness/run/generator/generator.ts';
-import { phases } from '../harness/run/generator/order.ts';
-import { sleep } from '../harness/run/generator/timing.ts';
+} from '../harness/generator/generator.ts';
+import { phases } from '../harness/generator/order.ts';
+import { sleep } from '../harness/generator/timing.ts';
 
 interface Rounds {
   /** Selects the events from before the final phase that `next` needs. */

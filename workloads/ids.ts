@@ -1,6 +1,6 @@
 // Generates ids on all nodes at once; no id may appear twice.
 
-import { repeat } from '../harness/run/generator/sources.ts';
+import { repeat } from '../harness/generator/sources.ts';
 import type { WorkloadParts } from './registry.ts';
 
 export function idsWorkload(): WorkloadParts {

@@ -2,10 +2,10 @@
 // A leased lock is then given to another client without the first holder noticing.
 
 import type { Stream } from '../harness/core/random.ts';
-import { type OpGenerator, pipe, type Thread } from '../harness/run/generator/generator.ts';
-import { concurrentKeys } from '../harness/run/generator/keys.ts';
-import { limit } from '../harness/run/generator/order.ts';
-import { eachThread } from '../harness/run/generator/threads.ts';
+import { type OpGenerator, pipe, type Thread } from '../harness/generator/generator.ts';
+import { concurrentKeys } from '../harness/generator/keys.ts';
+import { limit } from '../harness/generator/order.ts';
+import { eachThread } from '../harness/generator/threads.ts';
 import type { WorkloadSize } from './registry.ts';
 
 /** Longer than a typical lease. */

@@ -1,8 +1,8 @@
 // Clients take locks and release them, some after a pause. A lock whose holder crashed may stay taken, so the clients soon continue with a fresh one.
 
 import type { Process } from '../checkers/history/operation.ts';
-import type { OpGenerator } from '../harness/run/generator/generator.ts';
-import { fromState } from '../harness/run/generator/sources.ts';
+import type { OpGenerator } from '../harness/generator/generator.ts';
+import { fromState } from '../harness/generator/sources.ts';
 import { type HolderPause, onLocks } from './lock-clients.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 

@@ -2,10 +2,10 @@
 // system has committed offsets, clients commit what they have polled.
 
 import type { Call } from '../checkers/history/operation.ts';
-import type { OpGenerator } from '../harness/run/generator/generator.ts';
-import { mix } from '../harness/run/generator/parallel.ts';
-import { fromFunction, fromState } from '../harness/run/generator/sources.ts';
-import { eachThread } from '../harness/run/generator/threads.ts';
+import type { OpGenerator } from '../harness/generator/generator.ts';
+import { mix } from '../harness/generator/parallel.ts';
+import { fromFunction, fromState } from '../harness/generator/sources.ts';
+import { eachThread } from '../harness/generator/threads.ts';
 import { finalPolls, lastOffset } from './final-polls.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 

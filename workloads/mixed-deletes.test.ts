@@ -6,8 +6,8 @@ import type { Json } from '../checkers/json.ts';
 import { check } from '../checkers/linearizability/check.ts';
 import { casRegister, strictCasRegister } from '../checkers/objects/register/cas-register-model.ts';
 import { Stream } from '../harness/core/random.ts';
-import { simulate } from '../harness/run/generator/simulate.ts';
-import { onClients } from '../harness/run/generator/threads.ts';
+import { simulate } from '../harness/generator/simulate.ts';
+import { onClients } from '../harness/generator/threads.ts';
 import { registerWorkload } from './register.ts';
 import { smallestSize, type WorkloadSize } from './registry.ts';
 

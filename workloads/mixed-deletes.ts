@@ -2,8 +2,8 @@
 // with a tombstone shows only if calls come before, during and after a delete.
 
 import type { Stream } from '../harness/core/random.ts';
-import { type Wrapper, wrapper } from '../harness/run/generator/generator.ts';
-import { marked } from '../harness/run/generator/marks.ts';
+import { type Wrapper, wrapper } from '../harness/generator/generator.ts';
+import { marked } from '../harness/generator/marks.ts';
 
 /** Rare enough that most calls find a value, and frequent enough that two deletes meet. */
 const deleteShare = 1 / 8;

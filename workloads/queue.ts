@@ -2,12 +2,12 @@
 // is not delivered by the final timeout is lost.
 
 import { type Op } from '../checkers/history/operation.ts';
-import { until } from '../harness/run/generator/feedback.ts';
-import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
-import { limit, phases } from '../harness/run/generator/order.ts';
-import { mix } from '../harness/run/generator/parallel.ts';
-import { fromFunction, repeat } from '../harness/run/generator/sources.ts';
-import { eachThread } from '../harness/run/generator/threads.ts';
+import { until } from '../harness/generator/feedback.ts';
+import { type OpGenerator, pipe } from '../harness/generator/generator.ts';
+import { limit, phases } from '../harness/generator/order.ts';
+import { mix } from '../harness/generator/parallel.ts';
+import { fromFunction, repeat } from '../harness/generator/sources.ts';
+import { eachThread } from '../harness/generator/threads.ts';
 import { furtherRounds } from './further-rounds.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 

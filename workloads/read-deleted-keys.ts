@@ -2,7 +2,7 @@
 
 import type { Op } from '../checkers/history/operation.ts';
 import { isDeletableKey } from '../checkers/objects/register/deleted-keys.ts';
-import { exhausted, type OpGenerator, pending } from '../harness/run/generator/generator.ts';
+import { exhausted, type OpGenerator, pending } from '../harness/generator/generator.ts';
 import { maxFailures } from './write-once-keys.ts';
 
 /** The reads of one thread. */

@@ -6,8 +6,8 @@ import type { Op } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
 import type { ValueMode } from '../harness/api/workload.ts';
 import type { Stream } from '../harness/core/random.ts';
-import type { OpGenerator } from '../harness/run/generator/generator.ts';
-import { fromState } from '../harness/run/generator/sources.ts';
+import type { OpGenerator } from '../harness/generator/generator.ts';
+import { fromState } from '../harness/generator/sources.ts';
 
 export type { ValueMode } from '../harness/api/workload.ts';
 

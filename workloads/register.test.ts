@@ -8,12 +8,12 @@ import { casRegister } from '../checkers/objects/register/cas-register-model.ts'
 import { isWriteOnceKey } from '../checkers/objects/register/write-once-keys.ts';
 import { isQuick } from '../checkers/sample-size.fixture.ts';
 import { Stream } from '../harness/core/random.ts';
-import { pipe } from '../harness/run/generator/generator.ts';
-import { informed } from '../harness/run/generator/order.ts';
-import { invocations, type Reply, simulate } from '../harness/run/generator/simulate.ts';
-import { none } from '../harness/run/generator/sources.ts';
-import { onClients } from '../harness/run/generator/threads.ts';
-import { stagger, timeLimit } from '../harness/run/generator/timing.ts';
+import { pipe } from '../harness/generator/generator.ts';
+import { informed } from '../harness/generator/order.ts';
+import { invocations, type Reply, simulate } from '../harness/generator/simulate.ts';
+import { none } from '../harness/generator/sources.ts';
+import { onClients } from '../harness/generator/threads.ts';
+import { stagger, timeLimit } from '../harness/generator/timing.ts';
 import { registerWorkload } from './register.ts';
 import type { WorkloadSize } from './registry.ts';
 

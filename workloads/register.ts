@@ -5,13 +5,13 @@
 
 import type { Json } from '../checkers/json.ts';
 import { isWriteOnceKey } from '../checkers/objects/register/write-once-keys.ts';
-import { processLimit } from '../harness/run/generator/feedback.ts';
-import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
-import { concurrentKeys } from '../harness/run/generator/keys.ts';
-import { informed, limit, phases } from '../harness/run/generator/order.ts';
-import { mix } from '../harness/run/generator/parallel.ts';
-import { repeat } from '../harness/run/generator/sources.ts';
-import { reserve } from '../harness/run/generator/threads.ts';
+import { processLimit } from '../harness/generator/feedback.ts';
+import { type OpGenerator, pipe } from '../harness/generator/generator.ts';
+import { concurrentKeys } from '../harness/generator/keys.ts';
+import { informed, limit, phases } from '../harness/generator/order.ts';
+import { mix } from '../harness/generator/parallel.ts';
+import { repeat } from '../harness/generator/sources.ts';
+import { reserve } from '../harness/generator/threads.ts';
 import { withDeletedKeys } from './deleted-keys.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { readsOnEachNode } from './final-reads.ts';

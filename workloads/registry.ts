@@ -3,7 +3,7 @@
 import { actions } from '../checkers/actions/steps.ts';
 import type * as api from '../harness/api/workload.ts';
 import { Stream } from '../harness/core/random.ts';
-import type { Workload } from '../harness/run/workload.ts';
+import type { Workload } from '../harness/generator/workload.ts';
 import { actionsWorkload } from './actions.ts';
 import { bankWorkload } from './bank.ts';
 import { counterWorkload } from './counter.ts';

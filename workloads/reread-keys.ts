@@ -3,7 +3,7 @@
 
 import type { Op } from '../checkers/history/operation.ts';
 import type { Stream } from '../harness/core/random.ts';
-import { type Wrapper, wrapper } from '../harness/run/generator/generator.ts';
+import { type Wrapper, wrapper } from '../harness/generator/generator.ts';
 
 /** Logs diverge at leader changes: at writes with an unknown outcome, and up to this many successful writes after them. */
 const writesAfterUnknown = 3;

@@ -2,8 +2,8 @@
 
 import type { Json } from '../checkers/json.ts';
 import type { Stream } from '../harness/core/random.ts';
-import { mix } from '../harness/run/generator/parallel.ts';
-import { fromFunction, repeat } from '../harness/run/generator/sources.ts';
+import { mix } from '../harness/generator/parallel.ts';
+import { fromFunction, repeat } from '../harness/generator/sources.ts';
 import { type Amounts, convergedReads } from './converged-reads.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 

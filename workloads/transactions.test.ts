@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../checkers/json.ts';
+import { completionOf } from '../harness/controller/interpreter/completion.ts';
+import { pipe } from '../harness/generator/generator.ts';
+import { limit } from '../harness/generator/order.ts';
+import { simulate } from '../harness/generator/simulate.ts';
+import { onClients } from '../harness/generator/threads.ts';
 import type { TestConfig } from '../harness/plan/config/test-config.ts';
 import { planTest } from '../harness/plan/plan-test.ts';
-import { pipe } from '../harness/run/generator/generator.ts';
-import { limit } from '../harness/run/generator/order.ts';
-import { simulate } from '../harness/run/generator/simulate.ts';
-import { onClients } from '../harness/run/generator/threads.ts';
-import { completionOf } from '../harness/run/interpreter/completion.ts';
 
 describe.each(['append', 'wr', 'txn-list-append'])('the workload %s', (name) => {
   const workloadOf = (config: Partial<TestConfig>) =>

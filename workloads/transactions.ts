@@ -5,10 +5,10 @@ import type { Call, Op } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
 import { findReplyMismatch } from '../checkers/transactions/micro-operation.ts';
 import type { Stream } from '../harness/core/random.ts';
-import { until } from '../harness/run/generator/feedback.ts';
-import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
-import { limit } from '../harness/run/generator/order.ts';
-import { fromFunction, fromState } from '../harness/run/generator/sources.ts';
+import { until } from '../harness/generator/feedback.ts';
+import { type OpGenerator, pipe } from '../harness/generator/generator.ts';
+import { limit } from '../harness/generator/order.ts';
+import { fromFunction, fromState } from '../harness/generator/sources.ts';
 import { readsOnEachNode } from './final-reads.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 

@@ -11,9 +11,9 @@ import {
   type Thread,
   type Wrapper,
   wrapper,
-} from '../harness/run/generator/generator.ts';
-import { marked } from '../harness/run/generator/marks.ts';
-import { phases } from '../harness/run/generator/order.ts';
+} from '../harness/generator/generator.ts';
+import { marked } from '../harness/generator/marks.ts';
+import { phases } from '../harness/generator/order.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { nthValue, type ValueMode } from './register-writes.ts';
 

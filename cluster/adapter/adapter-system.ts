@@ -3,12 +3,12 @@
 import { dirname, resolve } from 'node:path';
 import { actions } from '../../checkers/actions/steps.ts';
 import type { Json } from '../../checkers/json.ts';
+import { readAssertionOutput } from '../../harness/controller/observers/assertions/assertion-files.ts';
 import type { Node } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
 import type { RoleSystem } from '../../harness/core/system.ts';
 import { systemDefaults } from '../../harness/core/system-defaults.ts';
 import { realTime } from '../../harness/core/time/run-time.ts';
-import { readAssertionOutput } from '../../harness/run/assertions/assertion-files.ts';
 import { type ActionSystem, openActionClient } from './actions/action-client.ts';
 import { declaredSteps } from './actions/declared-steps.ts';
 import type { ErrorLists } from './actions/error-outcomes.ts';

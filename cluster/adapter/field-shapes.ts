@@ -1,7 +1,7 @@
 // The documented shape of each adapter field.
 // A shape is about types. A wrong value of the right type, such as a reserved port name, is an error in validate-adapter.ts.
 
-import { valueBytesRange } from '../../harness/run/large-values/large-keys.ts';
+import { valueBytesRange } from '../../harness/facts/large-values/large-keys.ts';
 import type { Store } from './adapter.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { describe, expect, it, vi } from 'vitest';
 import type { Node } from '../../harness/core/environment.ts';
-import { version } from '../../harness/run/version.ts';
+import { version } from '../../harness/core/version.ts';
 import { SwitchWatch } from '../released/adapter/own-switches.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { fieldShapes } from './field-shapes.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Mount } from '../../harness/core/images/node-container.ts';
-import { keepCrashedData } from '../../harness/run/run-directory/keep-files.ts';
+import { keepCrashedData } from '../../harness/run-directory/keep-files.ts';
 import { describeDocker } from '../engine.fixture.ts';
 import { ensureToolbox } from '../images/image.ts';
 import { dockerEnvironment } from '../provider.ts';

@@ -13,15 +13,15 @@ const jsonTypes = {
   'gate.json': ['harness/campaigns/gate/gate.ts', 'Gate'],
   'campaign.json': ['harness/campaigns/fuzz/campaign.ts', 'Campaign'],
   'trials.jsonl': ['harness/campaigns/fuzz/trial-line.ts', 'TrialLine'],
-  'explanation.json': ['harness/run/observers/explanation.ts', 'Explanation'],
+  'explanation.json': ['harness/run-directory/explanation.ts', 'Explanation'],
   'scorecard.json': ['harness/campaigns/scorecard/scorecard.ts', 'Scorecard'],
   'scorecard compare': ['harness/campaigns/scorecard/comparison.ts', 'Comparison'],
   'gate --dry-run': ['harness/campaigns/gate/reports/gate-plan.ts', 'GatePlan'],
   why: ['harness/campaigns/why/why-result.ts', 'WhyResult'],
-  location: ['harness/run/run-directory/result-location.ts', 'ResultLocation'],
+  location: ['harness/run-directory/result-location.ts', 'ResultLocation'],
   finding: ['harness/plan/faults/saved-finding.ts', 'KeptFinding'],
   doctor: ['harness/doctor/doctor.ts', 'Diagnosis'],
-  runs: ['harness/run/run-directory/list-runs.ts', 'RunListing'],
+  runs: ['harness/run-directory/list-runs.ts', 'RunListing'],
 } as const;
 
 export interface Api {

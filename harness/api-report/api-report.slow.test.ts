@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import ts from 'typescript';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { root } from '../documents.fixture.ts';
-import { version } from '../run/version.ts';
+import { version } from '../core/version.ts';
+import { root } from '../repository/documents.fixture.ts';
 import { type Api, readApi } from './api-items.fixture.ts';
 import { compareApi, type Differences } from './compare.fixture.ts';
 import { type ApiItem, TypeLines } from './type-lines.fixture.ts';
@@ -30,7 +30,7 @@ const publicFiles = [
   'harness/library.ts',
   'harness/core/errors.ts',
   'harness/core/random.ts',
-  'harness/run/generator/',
+  'harness/generator/',
   'harness/campaigns/gate/assert-linearizable.ts',
 ];
 

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { variablesOf } from '../../cluster/adapter/actions/test-program.ts';
 import { fuzzOptions } from '../campaigns/fuzz/fuzz-options.ts';
 import { commands } from '../cli/commands.ts';
+import { conclusions, exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import type { OptionTable } from '../plan/settings/setting.ts';
 import { runningSettings, settings } from '../plan/settings/settings.ts';
-import { conclusions, exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 
 const sourceDirectories = ['checkers', 'cluster', 'docker', 'harness', 'reports', 'workloads'];
 const isProductSource = (path: string): boolean =>

@@ -7,9 +7,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
+import { runTest } from '../controller/run-test.ts';
 import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../core/process/script-flags.ts';
 import { planTest } from '../plan/plan-test.ts';
-import { runTest } from '../run/run-test.ts';
 
 const flags = {
   runs: { type: 'string', default: '3' },

@@ -3,9 +3,9 @@
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import { resultsJson } from '../../reports/files/results-json.ts';
 import { UsageError } from '../core/errors.ts';
-import { exitCodeOf } from '../run/exit-codes.ts';
-import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
-import { locationOf } from '../run/run-directory/result-location.ts';
+import { exitCodeOf } from '../core/exit-codes.ts';
+import { isRunDirectory } from '../run-directory/is-run-directory.ts';
+import { locationOf } from '../run-directory/result-location.ts';
 import { type CheckFileOptions } from './check-file-options.ts';
 import { checkRecording } from './check-recording.ts';
 

@@ -6,8 +6,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Workplace, workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { scriptPath } from '../core/process/script-path.ts';
-import { exitCodes } from '../run/exit-codes.ts';
 
 let place: Workplace;
 beforeAll(async () => {

@@ -15,7 +15,7 @@ import { unknownName } from '../core/unknown-name.ts';
 import { allowing } from '../plan/checks/allow-findings.ts';
 import { requireLevel } from '../plan/checks/require-level.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
-import type { TestRun } from '../run/finished-run.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 import { checkRecorded } from './check-recorded.ts';
 import { requestedMapper } from './requested-mapper.ts';

@@ -31,7 +31,7 @@ import {
 } from '../../checkers/registry.ts';
 import { defined } from '../core/defined.ts';
 import { inputName } from '../plan/flags/input-name.ts';
-import type { TestRun } from '../run/finished-run.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';
 import { judgingFinalReads } from './judge-final-reads.ts';

@@ -1,9 +1,9 @@
 // Checks one path: a run directory, or a history file.
 
 import { UsageError } from '../core/errors.ts';
-import type { TestRun } from '../run/finished-run.ts';
-import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
-import { historyOfJepsen } from '../run/run-directory/jepsen-directory.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import { isRunDirectory } from '../run-directory/is-run-directory.ts';
+import { historyOfJepsen } from '../run-directory/jepsen-directory.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 import { checkHistoryFile } from './check-history-file.ts';
 

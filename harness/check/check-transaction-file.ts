@@ -32,7 +32,7 @@ import { onlyUnwrittenValue } from '../../checkers/transactions/unwritten-value.
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { inputName } from '../plan/flags/input-name.ts';
-import type { TestRun } from '../run/finished-run.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory, type Remarks } from './check-loaded-history.ts';
 import { type NotedResult, noteUnseenWrites } from './note-unseen-writes.ts';

@@ -10,11 +10,11 @@ import { storeSystem } from '../../cluster/adapter/store-system.ts';
 import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
 import { registerSystem } from '../../cluster/built-in/system/register-system.ts';
 import { allWorkloads } from '../../workloads/registry.ts';
+import { runTest } from '../controller/run-test.ts';
 import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
+import type { Workload } from '../generator/workload.ts';
 import { planTest } from '../plan/plan-test.ts';
-import { runTest } from '../run/run-test.ts';
-import type { Workload } from '../run/workload.ts';
 import { checkText } from './recorded-file.fixture.ts';
 
 /** An adapter whose functions all return `reply(call)`. It skips the smoke check, which a store could pass before it degenerates. */

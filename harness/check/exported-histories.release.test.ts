@@ -10,10 +10,10 @@ import type { Json } from '../../checkers/json.ts';
 import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
 import { registerSystem } from '../../cluster/built-in/system/register-system.ts';
 import { allWorkloads } from '../../workloads/registry.ts';
+import { runTest } from '../controller/run-test.ts';
 import type { System } from '../core/system.ts';
 import type { TestConfig } from '../plan/config/test-config.ts';
 import { planTest } from '../plan/plan-test.ts';
-import { runTest } from '../run/run-test.ts';
 import { checkPath } from './recorded-file.fixture.ts';
 
 const weakLevelRuns = process.env['FAULTLINE_LONG'] === '1' ? 4 : 3;

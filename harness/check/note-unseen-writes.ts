@@ -9,7 +9,7 @@ import { plural } from '../../checkers/plural.ts';
 import { keyName, keyText } from '../../checkers/transactions/explain/value-text.ts';
 import type { TransactionTable } from '../../checkers/transactions/transaction-table.ts';
 import { unseenWrites } from '../../checkers/transactions/unseen-writes.ts';
-import { tolerated } from '../run/verdict/listed-excuses.ts';
+import { tolerated } from '../verdict/excuses/listed-excuses.ts';
 
 const maxNamed = 8;
 const maxInDetails = 10_000;

@@ -1,7 +1,7 @@
 import { createReadStream, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseJson } from '../../checkers/json.ts';
-import { arrivalsFile } from '../run/observers/watch-logs.ts';
+import { arrivalsFile } from '../facts/node-logs.ts';
 
 export interface ArrivedLine {
   readonly text: string;

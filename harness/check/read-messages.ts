@@ -5,9 +5,9 @@ import { parseJson } from '../../checkers/json.ts';
 import { RelevantMessages } from '../../reports/model/relevant-messages.ts';
 import { messagesFile } from '../environments/messages/message-journal.ts';
 import type { PassedMessage } from '../environments/messages/message-network.ts';
-import type { TestRun } from '../run/finished-run.ts';
-import type { SeenMessage } from '../run/observers/watched-nodes.ts';
-import { fileInDirectory } from '../run/run-directory/file-in-directory.ts';
+import { fileInDirectory } from '../run-directory/file-in-directory.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import type { SeenMessage } from '../run-directory/watched-nodes.ts';
 import { readLogLines } from './read-log-lines.ts';
 
 const maxBodyLength = 200;

@@ -1,11 +1,11 @@
 // The first breach of Raft's rules in a run, with the scenes that its report draws.
 
 import { scenesOf } from '../../checkers/raft/story.ts';
-import type { TestRun } from '../run/finished-run.ts';
-import type { WatchedNodes } from '../run/observers/watched-nodes.ts';
-import { isHeldToRaft } from '../run/raft/raft-roles.ts';
-import { readRaftRecording } from '../run/raft/recording-file.ts';
-import { raftCheck } from '../run/verdict/signatures.ts';
+import { isHeldToRaft } from '../facts/raft-roles.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import { readRaftRecording } from '../run-directory/raft/recording-file.ts';
+import type { WatchedNodes } from '../run-directory/watched-nodes.ts';
+import { raftCheck } from '../verdict/signatures.ts';
 
 /** Undefined unless the run's result has a breach, as a violation or as a warning. */
 export async function readRaftBreach(

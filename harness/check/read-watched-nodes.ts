@@ -12,15 +12,16 @@ import {
   maxWholeLines,
   wholeRun,
 } from '../../reports/model/node-logs.ts';
-import type { TestRun } from '../run/finished-run.ts';
-import { readExplanation, readMinimized } from '../run/observers/explanation.ts';
-import { readMarks } from '../run/observers/node-marks.ts';
-import { readPointOfNoReturn } from '../run/observers/point-of-no-return.ts';
-import type { LeaderLine } from '../run/observers/watch-leaders.ts';
-import type { NodeLog, WatchedNodes } from '../run/observers/watched-nodes.ts';
-import { fileInDirectory } from '../run/run-directory/file-in-directory.ts';
-import { readLeaders } from '../run/run-directory/read-leaders.ts';
-import { isSample, readStatusLines } from '../run/status/status-file.ts';
+import type { LeaderLine } from '../facts/leader-claims.ts';
+import { isSample } from '../facts/status-lines.ts';
+import { readExplanation, readMinimized } from '../run-directory/explanation.ts';
+import { fileInDirectory } from '../run-directory/file-in-directory.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import { readLeaders } from '../run-directory/leaders-file.ts';
+import { readMarks } from '../run-directory/node-marks.ts';
+import { readPointOfNoReturn } from '../run-directory/point-of-no-return.ts';
+import { readStatusLines } from '../run-directory/status-file.ts';
+import type { NodeLog, WatchedNodes } from '../run-directory/watched-nodes.ts';
 import { readLogLines } from './read-log-lines.ts';
 import { readMessages } from './read-messages.ts';
 import { readRaftBreach } from './read-raft-breach.ts';

@@ -2,8 +2,9 @@
 
 import { type Ignored, ignoredText } from '../../checkers/ignored.ts';
 import { plural } from '../../checkers/plural.ts';
-import type { TestRun, Verdict } from '../run/finished-run.ts';
-import { reasonOf } from '../run/verdict/verdict-sentence.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import type { Verdict } from '../verdict/ending.ts';
+import { reasonOf } from '../verdict/verdict-sentence.ts';
 
 const maxLength = 299;
 

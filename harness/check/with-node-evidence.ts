@@ -1,7 +1,7 @@
 // Adds what the text of a violation says about the nodes: who led, and the messages behind a breach of Raft's rules.
 
-import type { TestRun } from '../run/finished-run.ts';
-import { readLeaders } from '../run/run-directory/read-leaders.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import { readLeaders } from '../run-directory/leaders-file.ts';
 import { readRaftBreach } from './read-raft-breach.ts';
 
 export async function withNodeEvidence(run: TestRun, directory: string): Promise<TestRun> {

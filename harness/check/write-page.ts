@@ -2,8 +2,8 @@
 
 import { basename, dirname } from 'node:path';
 import { UsageError } from '../core/errors.ts';
-import type { TestRun } from '../run/finished-run.ts';
-import { openRunDirectory } from '../run/run-directory/run-directory.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import { openRunDirectory } from '../run-directory/run-directory.ts';
 
 /** Throws UsageError unless the name ends in .html, because an existing file is overwritten. */
 export function pageFile(path: string): string {

@@ -6,9 +6,9 @@ import { renderAll } from '../../reports/registry.ts';
 import { errorText } from '../core/error-text.ts';
 import { writeErrorText } from '../core/full-disk.ts';
 import { settings } from '../plan/settings/settings.ts';
-import type { TestRun } from '../run/finished-run.ts';
-import { openRunDirectory, type ReportDirectory } from '../run/run-directory/run-directory.ts';
-import { controlDirectory } from '../run/verdict/judge-control.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import { openRunDirectory, type ReportDirectory } from '../run-directory/run-directory.ts';
+import { controlDirectory } from '../verdict/checks/judge-control.ts';
 import { checkRunDirectory } from './check-run-directory.ts';
 import { readWatchedNodes } from './read-watched-nodes.ts';
 

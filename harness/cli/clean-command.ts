@@ -4,9 +4,9 @@ import { existsSync } from 'node:fs';
 import { sweep, undoers } from '../../docker/clean-up-engines.ts';
 import { type CleanReport, clean } from '../core/clean-up/clean-up.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { hostUndoers } from '../environments/attach/hosts/undo-host.ts';
 import { podUndoers } from '../environments/attach/kubernetes/undo-pod.ts';
-import { exitCodes } from '../run/exit-codes.ts';
 
 /** By kind of undo. */
 export const allUndoers = { ...undoers, ...hostUndoers, ...podUndoers };

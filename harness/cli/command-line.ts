@@ -1,9 +1,9 @@
 // Parses argv, runs the command and exits. This is the only place that ends the process. Commands are loaded lazily, so
 // that `--help` and mistyped flags respond immediately.
 
+import { exitCodes } from '../core/exit-codes.ts';
 import { exitWith, guardProcess, settleExitCode, unfinishedCode } from '../core/process/exit-guard.ts';
-import { servingVariable } from '../environments/simulator/commands.ts';
-import { exitCodes } from '../run/exit-codes.ts';
+import { servingVariable } from '../simulator/commands.ts';
 import { reportError } from '../terminal/report-error.ts';
 import { adoptFirstLine } from './container/first-line.ts';
 import { firstLineVariable } from './container/first-line-variable.ts';

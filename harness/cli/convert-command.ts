@@ -10,8 +10,8 @@ import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { ignoredText } from '../../checkers/ignored.ts';
 import { requestedMapper } from '../check/requested-mapper.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
-import { exitCodes } from '../run/exit-codes.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { ConvertArguments } from './arguments/check-arguments.ts';
 

@@ -2,14 +2,14 @@
 
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { defined } from '../core/defined.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { examine } from '../doctor/doctor.ts';
 import { doctorLines } from '../doctor/doctor-lines.ts';
+import { faultDescriptions, parseFaultNames } from '../nemesis/registry.ts';
 import { environments } from '../plan/environments.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { settings } from '../plan/settings/settings.ts';
-import { exitCodes } from '../run/exit-codes.ts';
-import { faultDescriptions, parseFaultNames } from '../run/nemesis/registry.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print, printJson } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';

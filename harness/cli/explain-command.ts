@@ -8,9 +8,9 @@ import { isCampaignDirectory, readCampaign } from '../campaigns/fuzz/campaign-di
 import { readTrial, trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { campaignDocument } from '../campaigns/fuzz/reports/campaign-document.ts';
 import { withNodeEvidence } from '../check/with-node-evidence.ts';
+import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { shellWords } from '../core/process/shell-words.ts';
-import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
-import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
+import { isRunDirectory } from '../run-directory/is-run-directory.ts';
 import { printDocument } from '../terminal/print-document.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';

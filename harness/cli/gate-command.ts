@@ -26,15 +26,15 @@ import { finishGate, pendingTests, runGate } from '../campaigns/gate/run-gate.ts
 import { distinctOmissions, omissionsByReason } from '../campaigns/runner/omission.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { rememberStart } from '../core/started-here.ts';
 import { refuseForeignPlan } from '../plan/config/refuse-foreign-plan.ts';
 import { durationMs } from '../plan/flags/duration.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { neverValidWarning } from '../plan/never-valid.ts';
-import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
-import { gitCommit } from '../run/run-directory/provenance.ts';
-import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
+import { gitCommit } from '../run-directory/provenance.ts';
+import { createSeriesDirectory, latestSeries } from '../run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDocument } from '../terminal/print-document.ts';
 import { print, printJson } from '../terminal/runnable-commands.ts';

@@ -3,6 +3,7 @@
 
 import { errorText } from '../core/error-text.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { endRunOn, healsOn } from '../environments/attach/hosts/look-at-host.ts';
 import { healPod, healsOfPod } from '../environments/attach/kubernetes/helper-pod.ts';
 import { choosePods, podsOf } from '../environments/attach/kubernetes/pods.ts';
@@ -10,7 +11,6 @@ import { separated } from '../plan/flags/flag-values.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
 import { podSettings, withRunningNodes } from '../plan/running-cluster.ts';
 import { runningFromFlags } from '../plan/settings/config-flags.ts';
-import { exitCodes } from '../run/exit-codes.ts';
 import { configOf } from './arguments/find-cluster.ts';
 import type { healSyntax } from './commands.ts';
 import { healContainers } from './heal-containers-command.ts';

@@ -10,7 +10,7 @@ import { clean } from '../core/clean-up/clean-up.ts';
 import type { LedgerEntry } from '../core/clean-up/ledger.ts';
 import { errorText } from '../core/error-text.ts';
 import { EnvironmentError } from '../core/errors.ts';
-import { exitCodes } from '../run/exit-codes.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { allUndoers, cleanCommand, cleanedLines } from './clean-command.ts';
 
 export interface HealedContainers {

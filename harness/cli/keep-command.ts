@@ -24,6 +24,7 @@ import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run
 import { causeFile } from '../campaigns/why/save-cause.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { without, withoutSchedule } from '../plan/config/saved-config.ts';
 import { testOfRun } from '../plan/config/test-of-run.ts';
 import {
@@ -37,9 +38,8 @@ import { formatDurationMs } from '../plan/flags/duration.ts';
 import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
-import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
-import { minimizedFile, readMinimized } from '../run/observers/explanation.ts';
-import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
+import { minimizedFile, readMinimized } from '../run-directory/explanation.ts';
+import { createSeriesDirectory } from '../run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printProse } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';

@@ -4,8 +4,8 @@
 
 import { fileURLToPath } from 'node:url';
 import { updateBuild } from '../core/checkout-build.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { nodeVersionError } from '../core/node-version.ts';
-import { exitCodes } from '../run/exit-codes.ts';
 import { firstLineVariable } from './container/first-line-variable.ts';
 
 function fail(message: string, exitCode: number): void {

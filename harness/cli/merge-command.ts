@@ -16,8 +16,8 @@ import {
 import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
 import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { finishGate } from '../campaigns/gate/run-gate.ts';
-import { exitCodeOf, worstExitCode } from '../run/exit-codes.ts';
-import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
+import { exitCodeOf, worstExitCode } from '../core/exit-codes.ts';
+import { createSeriesDirectory } from '../run-directory/series-directory.ts';
 import { printDocument } from '../terminal/print-document.ts';
 
 export async function mergeCommand(paths: readonly string[], out: string): Promise<number> {

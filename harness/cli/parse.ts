@@ -1,10 +1,10 @@
 // Finds the command that a command line names, parses its arguments and runs it.
 
 import { UsageError } from '../core/errors.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
+import { version } from '../core/version.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
-import { exitCodes } from '../run/exit-codes.ts';
-import { version } from '../run/version.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { commandNames, commands } from './commands.ts';

@@ -7,11 +7,11 @@ import { isSameRun, planReplay, whyInconclusive } from '../campaigns/fuzz/regist
 import { resultOf } from '../campaigns/fuzz/register/trial/run-trial.ts';
 import { cannotDebug, replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
+import { runTest } from '../controller/run-test.ts';
 import { UsageError } from '../core/errors.ts';
-import { exitCodes } from '../run/exit-codes.ts';
-import { hasReport } from '../run/run-directory/result-location.ts';
-import { runTest } from '../run/run-test.ts';
-import { watchSimulatedNodes } from '../run/stuck-code/watch-stuck-code.ts';
+import { exitCodes } from '../core/exit-codes.ts';
+import { watchSimulatedNodes } from '../core/stuck-code/watch-stuck-code.ts';
+import { hasReport } from '../run-directory/result-location.ts';
 import type { ReplayArguments } from './arguments/fuzz-arguments.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 

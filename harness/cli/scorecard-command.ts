@@ -15,13 +15,13 @@ import { type Row, type Scorecard, type Setting, scorecardFormat } from '../camp
 import { defined } from '../core/defined.ts';
 import type { Environment } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitCodeOf } from '../core/exit-codes.ts';
 import { rememberStart } from '../core/started-here.ts';
 import { refuseForeignPlan } from '../plan/config/refuse-foreign-plan.ts';
 import { parseNodes, parseSeed } from '../plan/settings/value-types.ts';
 import { isSystemFile } from '../plan/user-files/system-file.ts';
-import { exitCodeOf } from '../run/exit-codes.ts';
-import { locatedJson } from '../run/run-directory/result-location.ts';
-import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
+import { locatedJson } from '../run-directory/result-location.ts';
+import { createSeriesDirectory, latestSeries } from '../run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print, printJson } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';

@@ -16,11 +16,11 @@ import { checkFeatureOf } from '../campaigns/fuzz/register/trial/trial-feature.t
 import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
 import type { WhyResult } from '../campaigns/why/why-result.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { exitWith } from '../core/process/exit-guard.ts';
+import { watchSimulatedNodes } from '../core/stuck-code/watch-stuck-code.ts';
 import { readSimulatedTest } from '../plan/config/test-of-run.ts';
 import { durationMs } from '../plan/flags/duration.ts';
-import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
-import { watchSimulatedNodes } from '../run/stuck-code/watch-stuck-code.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';

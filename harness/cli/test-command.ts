@@ -4,21 +4,20 @@ import { basename } from 'node:path';
 import { resultsJson } from '../../reports/files/results-json.ts';
 import { withNodeEvidence } from '../check/with-node-evidence.ts';
 import { writeReports } from '../check/write-reports.ts';
+import { runTest } from '../controller/run-test.ts';
+import type { RunOptions } from '../controller/state/run-state.ts';
+import { survivingErrors, type UncaughtErrors } from '../controller/state/uncaught-errors.ts';
 import { defined } from '../core/defined.ts';
 import type { Environment } from '../core/environment.ts';
 import { AdapterError, UsageError } from '../core/errors.ts';
+import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { noteViolation } from '../core/process/exit-guard.ts';
 import { describeRoles } from '../core/roles.ts';
 import { runNameVariable } from '../core/run-name.ts';
 import { rememberStart } from '../core/started-here.ts';
+import { watchUserCode } from '../core/stuck-code/watch-stuck-code.ts';
 import { ownKeysInWords } from '../environments/attach/own-keys.ts';
-import {
-  adapterOutput,
-  describeAdapterOutput,
-  saveAdapterOutput,
-} from '../environments/simulator/adapter-output.ts';
-import { simulationDirectory } from '../environments/simulator/commands.ts';
-import { linuxSimulator } from '../environments/simulator/provider.ts';
+import type { PlanSummary } from '../facts/plan-summary.ts';
 import { describeAdditions } from '../plan/additions/describe-additions.ts';
 import { parseSavedConfig } from '../plan/config/saved-config.ts';
 import type { TestConfig } from '../plan/config/test-config.ts';
@@ -28,13 +27,10 @@ import { type PlannedTest, planConfig } from '../plan/plan-config.ts';
 import { pinAdvice } from '../plan/released/pin-advice.ts';
 import { configFromFlags } from '../plan/settings/config-flags.ts';
 import { isSystemFile } from '../plan/user-files/system-file.ts';
-import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
-import { survivingErrors, type UncaughtErrors } from '../run/failures/uncaught-errors.ts';
-import type { PlanSummary } from '../run/finished-run.ts';
-import { locationOf } from '../run/run-directory/result-location.ts';
-import type { RunOptions } from '../run/run-state.ts';
-import { runTest } from '../run/run-test.ts';
-import { watchUserCode } from '../run/stuck-code/watch-stuck-code.ts';
+import { locationOf } from '../run-directory/result-location.ts';
+import { adapterOutput, describeAdapterOutput, saveAdapterOutput } from '../simulator/adapter-output.ts';
+import { simulationDirectory } from '../simulator/commands.ts';
+import { linuxSimulator } from '../simulator/provider.ts';
 import { savingActivity } from '../terminal/activity-file.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
@@ -56,7 +52,7 @@ export async function testCommand(
   const inside = simulationDirectory();
   const place = inside === undefined ? assignedPlace : { out: inside };
   if (inside !== undefined)
-    (await import('../environments/simulator/prepare-controller.ts')).prepareController(Number(args.seed));
+    (await import('../simulator/prepare-controller.ts')).prepareController(Number(args.seed));
   const named = defined({ name: process.env[runNameVariable] });
   const planned = await planConfig({ ...configFromFlags(args), ...named, ...place });
   const { plan, missingPin } = planned;

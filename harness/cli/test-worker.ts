@@ -2,14 +2,14 @@
 
 import { basename, dirname, join } from 'node:path';
 import type { TestTask } from '../campaigns/runner/test-runner.ts';
+import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { exitWith } from '../core/process/exit-guard.ts';
+import { watchSimulatedNodes } from '../core/stuck-code/watch-stuck-code.ts';
 import { flushOutput, sendNote, serveTasks } from '../core/workers/serve-tasks.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
 import { testSyntax } from '../plan/flags/test-options.ts';
 import { hasLoadedUserCode } from '../plan/user-files/user-file.ts';
-import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
-import { stampOf } from '../run/run-directory/series-directory.ts';
-import { watchSimulatedNodes } from '../run/stuck-code/watch-stuck-code.ts';
+import { stampOf } from '../run-directory/series-directory.ts';
 import { reportError } from '../terminal/report-error.ts';
 import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { testCommand } from './test-command.ts';

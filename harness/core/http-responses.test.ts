@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, expect, test } from 'vitest';
-import { lightFetch } from '../environments/simulator/fetch/light-fetch.ts';
+import { lightFetch } from '../simulator/fetch/light-fetch.ts';
 import { httpStatusBehind, withHttpStatus } from './http-responses.ts';
 
 const server = createServer(({ url = '' }, response) => {

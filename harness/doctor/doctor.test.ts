@@ -5,7 +5,7 @@ import type { Environment, EnvironmentProvider, Evidence, Node } from '../core/e
 import { EnvironmentError } from '../core/errors.ts';
 import { whyNoSyscallFault } from '../core/syscall-faults.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
-import { faultDescriptions } from '../run/nemesis/registry.ts';
+import { faultDescriptions } from '../nemesis/registry.ts';
 import { capabilityFixes, engineFindings } from './engine-checks.ts';
 import { type Abilities, tryEnvironment } from './environment-trial.ts';
 import type { FaultNeeds } from './faults-by-environment.ts';

@@ -1,7 +1,7 @@
 // Which faults work in which environment. Pure.
 
 import type { Capability, EnvironmentProvider } from '../core/environment.ts';
-import type { FaultDescription } from '../run/nemesis/nemesis.ts';
+import type { FaultDescription } from '../nemesis/nemesis.ts';
 import type { Abilities, Ability, Ruling } from './environment-trial.ts';
 
 export type FaultNeeds = Pick<FaultDescription, 'name' | 'needs'>;

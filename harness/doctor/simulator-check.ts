@@ -1,7 +1,7 @@
 // Whether this machine can simulate a store's own binaries. The built-in register is simulated on any platform.
 
-import { namespaceAdvice } from '../environments/simulator/isolation-advice.ts';
-import { whyNoSimulator } from '../environments/simulator/launch.ts';
+import { namespaceAdvice } from '../simulator/isolation-advice.ts';
+import { whyNoSimulator } from '../simulator/launch.ts';
 import { type DoctorCheck, finding } from './doctor-check.ts';
 
 export async function simulatorFinding(whyNot = whyNoSimulator): Promise<DoctorCheck> {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { checkExplanations } from '../../reports/fact-check/check-explanation.fixture.ts';
 import { withNodeEvidence } from '../check/with-node-evidence.ts';
-import { runTest } from '../run/run-test.ts';
+import { runTest } from '../controller/run-test.ts';
 import { planTest } from './plan-test.ts';
 
 const seeds = process.env['FAULTLINE_LONG'] === '1' ? 10 : 1;

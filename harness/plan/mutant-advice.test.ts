@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { mutantNamed, mutants } from '../../cluster/built-in/mutants/catalogue.ts';
-import { parseFaultNames } from '../run/nemesis/registry.ts';
+import { parseFaultNames } from '../nemesis/registry.ts';
 import { mutantAdvice } from './mutant-advice.ts';
 
 function advice(name: string, faults: readonly string[], environment = 'local'): readonly string[] {

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { runTest } from '../run/run-test.ts';
+import { runTest } from '../controller/run-test.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { planConfig } from './plan-config.ts';
 

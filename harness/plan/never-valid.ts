@@ -2,8 +2,8 @@
 
 import { coverageGoals } from '../../checkers/coverage/coverage.ts';
 import { callBegunBy } from '../../checkers/faults/fault-spans.ts';
-import { adds } from '../run/additions.ts';
-import type { TestPlan } from '../run/test-plan.ts';
+import type { TestPlan } from '../controller/state/test-plan.ts';
+import { adds } from '../facts/additions.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { faultCallsUntil } from './faults/variations.ts';
 import { formatDurationMs } from './flags/duration.ts';

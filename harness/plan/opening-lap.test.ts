@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { runPhases } from '../controller/phases/phases.ts';
 import { Stream } from '../core/random.ts';
-import { simulate } from '../run/generator/simulate.ts';
-import { lapSize } from '../run/liveness/laps.ts';
-import { runPhases } from '../run/phases/phases.ts';
+import { lapSize } from '../facts/lap-size.ts';
+import { simulate } from '../generator/simulate.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { planTest } from './plan-test.ts';
 

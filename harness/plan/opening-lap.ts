@@ -1,8 +1,8 @@
 // Makes room for the lap that ends the warm-up, so that it exceeds neither the test's rate nor its time limit.
 
-import { adds } from '../run/additions.ts';
-import { lapSize } from '../run/liveness/laps.ts';
-import type { TestPlan } from '../run/test-plan.ts';
+import type { TestPlan } from '../controller/state/test-plan.ts';
+import { adds } from '../facts/additions.ts';
+import { lapSize } from '../facts/lap-size.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { firstFaultCallMs } from './faults/variations.ts';
 

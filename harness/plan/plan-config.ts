@@ -1,10 +1,10 @@
 // Plans a test whose config may name files or a running cluster: loads the adapter, the workload and recorded faults, and finds the nodes.
 
 import { actions } from '../../checkers/actions/steps.ts';
+import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
-import type { PlanSummary } from '../run/finished-run.ts';
-import type { TestPlan } from '../run/test-plan.ts';
+import type { PlanSummary } from '../facts/plan-summary.ts';
 import { isHandWritten, withRecordedDeletes, withScheduledDeletes } from './additions/recorded-deletes.ts';
 import { withVersion } from './additions/recorded-version.ts';
 import { toSavedConfig } from './config/saved-config.ts';

@@ -1,8 +1,8 @@
 // Decides whether a test can have the large values that it asks for.
 
 import { UsageError } from '../core/errors.ts';
-import { adds, type PlannedAdditions } from '../run/additions.ts';
-import type { PlanSummary } from '../run/finished-run.ts';
+import { adds, type PlannedAdditions } from '../facts/additions.ts';
+import type { PlanSummary } from '../facts/plan-summary.ts';
 import type { Test } from './additions/table.ts';
 
 /** Throws UsageError. */

@@ -3,13 +3,13 @@
 import { actions } from '../../checkers/actions/steps.ts';
 import { guarantees } from '../../checkers/guarantees.ts';
 import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
+import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
 import { entryNamed } from '../core/unknown-name.ts';
-import type { AdditionName } from '../run/additions.ts';
-import type { TestPlan } from '../run/test-plan.ts';
-import type { Workload } from '../run/workload.ts';
+import type { AdditionName } from '../facts/additions.ts';
+import type { Workload } from '../generator/workload.ts';
 import { asksFor } from './additions/table.ts';
 import type { ResolvedConfig } from './config/test-config.ts';
 import { actionsOf } from './plan-actions.ts';

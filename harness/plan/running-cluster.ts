@@ -11,7 +11,7 @@ import { sshHosts } from '../environments/attach/hosts/ssh-hosts.ts';
 import type { HelperSettings } from '../environments/attach/kubernetes/helper-pod.ts';
 import { kubernetesPods } from '../environments/attach/kubernetes/pod-cluster.ts';
 import { podsOf } from '../environments/attach/kubernetes/pods.ts';
-import { minNodesOf, whyExcluded } from '../run/nemesis/registry.ts';
+import { minNodesOf, whyExcluded } from '../nemesis/registry.ts';
 import type { RunningCluster, TestConfig } from './config/test-config.ts';
 import { runningEnvironments } from './settings/scopes.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { allWorkloads, type WorkloadEntry } from '../../workloads/registry.ts';
-import { invocations, simulate } from '../run/generator/simulate.ts';
+import { invocations, simulate } from '../generator/simulate.ts';
 import { planTest } from './plan-test.ts';
 import { skippableCalls } from './skip-calls.ts';
 

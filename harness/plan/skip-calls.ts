@@ -3,7 +3,7 @@
 
 import { smallestSize, type WorkloadEntry } from '../../workloads/registry.ts';
 import { UsageError } from '../core/errors.ts';
-import type { Workload } from '../run/workload.ts';
+import type { Workload } from '../generator/workload.ts';
 
 /** The calls of an object that a system serves. Undefined: all. */
 type Served = readonly string[] | undefined;

@@ -1,10 +1,10 @@
 // How a store's own container image affects the plan.
 
 import { systemNamed } from '../../cluster/systems/registry.ts';
+import type { TestPlan } from '../controller/state/test-plan.ts';
 import { UsageError } from '../core/errors.ts';
 import { usesLocalhostPorts } from '../core/localhost-routes.ts';
 import type { System } from '../core/system.ts';
-import type { TestPlan } from '../run/test-plan.ts';
 import type { SavedConfig } from './config/saved-config.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { isSystemFile, systemFromFile } from './user-files/system-file.ts';

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
 import { systems } from '../../cluster/systems/registry.ts';
-import { linuxSimulator } from '../environments/simulator/provider.ts';
-import { repeat } from '../run/generator/sources.ts';
-import { runTest } from '../run/run-test.ts';
+import { runTest } from '../controller/run-test.ts';
+import { repeat } from '../generator/sources.ts';
+import { linuxSimulator } from '../simulator/provider.ts';
 import { planTest } from './plan-test.ts';
 
 it.each(systems.map(({ name }) => name))(

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Level } from '../../checkers/transactions/levels.ts';
 import { workloads } from '../../workloads/registry.ts';
-import { runTest } from '../run/run-test.ts';
+import { runTest } from '../controller/run-test.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { planTest } from './plan-test.ts';
 

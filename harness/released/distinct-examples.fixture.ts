@@ -1,6 +1,6 @@
 // Selects one copy of the released examples that differ in nothing that they test.
 
-import type { Example } from '../examples.fixture.ts';
+import type { Example } from '../repository/examples.fixture.ts';
 
 /**
  * Takes examples, oldest first. Keeps each that is the first to expect its result from its command line, or the first to have one of

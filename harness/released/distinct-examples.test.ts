@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Example } from '../examples.fixture.ts';
+import type { Example } from '../repository/examples.fixture.ts';
 import { distinctExamples } from './distinct-examples.fixture.ts';
 
 const first: Example = {

@@ -5,7 +5,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { lacksCompose } from '../../docker/compose/compose.fixture.ts';
 import { workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
 import { runIn } from '../cli/end-to-end/tool-in-process.fixture.ts';
-import { whyNoSimulator } from '../environments/simulator/launch.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import {
   type Example,
   installForExamples,
@@ -14,9 +14,9 @@ import {
   typeErrorsOf,
   wordsOf,
   writeExample,
-} from '../examples.fixture.ts';
-import { installTimeoutMs } from '../package.fixture.ts';
-import { exitCodes } from '../run/exit-codes.ts';
+} from '../repository/examples.fixture.ts';
+import { installTimeoutMs } from '../repository/package.fixture.ts';
+import { whyNoSimulator } from '../simulator/launch.ts';
 import { readKeptExamples, titled } from './kept-examples.fixture.ts';
 
 const released = readKeptExamples();

@@ -7,7 +7,7 @@ import { lacksCompose } from '../../docker/compose/compose.fixture.ts';
 import { dockerOrSkip } from '../../docker/engine.fixture.ts';
 import { ensureToolbox } from '../../docker/images/image.ts';
 import { workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
-import { beginsAs } from '../documents.fixture.ts';
+import { beginsAs } from '../repository/documents.fixture.ts';
 import {
   type Example,
   installForExamples,
@@ -16,8 +16,8 @@ import {
   startsNodes,
   withoutRerun,
   writeExample,
-} from '../examples.fixture.ts';
-import { installTimeoutMs } from '../package.fixture.ts';
+} from '../repository/examples.fixture.ts';
+import { installTimeoutMs } from '../repository/package.fixture.ts';
 import { distinctExamples } from './distinct-examples.fixture.ts';
 import { readKeptExamples, titled, without } from './kept-examples.fixture.ts';
 import { manualExamples } from './offered-examples.fixture.ts';

@@ -5,8 +5,8 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { root } from '../documents.fixture.ts';
-import { type Example, type Files, writeFiles } from '../examples.fixture.ts';
+import { root } from '../repository/documents.fixture.ts';
+import { type Example, type Files, writeFiles } from '../repository/examples.fixture.ts';
 
 const directory = join(root, 'harness/released/testdata');
 

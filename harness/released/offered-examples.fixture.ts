@@ -4,9 +4,9 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
 import { workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
-import { readPages, sectionsOf } from '../documents.fixture.ts';
-import { type Example, examplesOf, type Files, isWalkthrough } from '../examples.fixture.ts';
-import { exitCodes } from '../run/exit-codes.ts';
+import { exitCodes } from '../core/exit-codes.ts';
+import { readPages, sectionsOf } from '../repository/documents.fixture.ts';
+import { type Example, examplesOf, type Files, isWalkthrough } from '../repository/examples.fixture.ts';
 import { firstObjects } from '../templates/objects.ts';
 
 /** Leaves out commands that depend on an earlier one, such as `why`, or `test` in the project that `init` wrote. */

@@ -6,7 +6,7 @@ import type { FoundFile } from '../../reports/html/run-browser/directory-page.ts
 
 const idPattern = /^[^/\\\0]{1,200}(?:\/[^/\\\0]{1,200}){1,3}$/;
 
-import { realPathIn } from '../run/run-directory/file-in-directory.ts';
+import { realPathIn } from '../run-directory/file-in-directory.ts';
 
 /** A run's directory by ID (`<name>/<time>`, or `gate/<time>/<test>/<time>` in a gate); undefined if it does not exist. */
 export async function runDirectory(root: string, id: string): Promise<string | undefined> {

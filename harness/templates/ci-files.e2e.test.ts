@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readPages, root } from '../documents.fixture.ts';
+import { readPages, root } from '../repository/documents.fixture.ts';
 import { canLintWorkflows, lintWorkflows } from './actionlint.fixture.ts';
 import { allowNamespaces, type Project, renameForUpload, workflowFile } from './ci-files.ts';
 import { packageManagers } from './package-managers.ts';

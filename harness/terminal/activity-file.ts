@@ -2,7 +2,7 @@
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { PlanSummary } from '../run/finished-run.ts';
+import type { PlanSummary } from '../facts/plan-summary.ts';
 import type { Progress } from './progress.ts';
 import { RunStatus } from './run-status.ts';
 

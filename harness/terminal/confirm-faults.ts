@@ -2,7 +2,7 @@
 
 import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
-import { processesHit } from '../run/nemesis/registry.ts';
+import { processesHit } from '../nemesis/registry.ts';
 import { canPrompt, confirm } from './prompt.ts';
 
 export interface IntendedFaults {

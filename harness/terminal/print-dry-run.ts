@@ -2,9 +2,9 @@
 
 import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { plannedChanges } from '../environments/attach/planned-changes.ts';
-import { exitCodes } from '../run/exit-codes.ts';
-import { killsProcess, processesHit } from '../run/nemesis/registry.ts';
+import { killsProcess, processesHit } from '../nemesis/registry.ts';
 
 export interface DryRun {
   readonly environment: EnvironmentProvider;

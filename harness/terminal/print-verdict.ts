@@ -3,8 +3,8 @@
 import { relative } from 'node:path';
 import { terminalSummary } from '../../reports/model/terminal-summary.ts';
 import { verdictText } from '../../reports/model/verdict-text.ts';
-import type { TestRun } from '../run/finished-run.ts';
-import { hasReport } from '../run/run-directory/result-location.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import { hasReport } from '../run-directory/result-location.ts';
 import { print } from './runnable-commands.ts';
 import { isLive, outputWidth } from './terminal.ts';
 

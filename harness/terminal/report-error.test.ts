@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { exitCodes } from '../core/exit-codes.ts';
 import { needsLinux } from '../core/needs-linux.fixture.ts';
-import { exitCodes } from '../run/exit-codes.ts';
 import { reportError } from './report-error.ts';
 
 it('says which directory is full, and does not call that a bug', async (context) => {

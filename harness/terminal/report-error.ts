@@ -2,8 +2,8 @@
 
 import { singleLine } from '../../reports/text/safe-text.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import { fullDiskText, isDiskFull } from '../core/full-disk.ts';
-import { exitCodes } from '../run/exit-codes.ts';
 import { runnable } from './runnable-commands.ts';
 import { errorText } from './terminal.ts';
 

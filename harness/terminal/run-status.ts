@@ -5,9 +5,9 @@ import { awaitRecoveryCall, doubtReason } from '../../checkers/faults/liveness.t
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import { addedField } from '../../checkers/history/added-calls.ts';
 import type { Op } from '../../checkers/history/operation.ts';
-import type { PlanSummary } from '../run/finished-run.ts';
-import { type NemesisEvent, OperationCounts } from '../run/observers/operation-counts.ts';
-import type { Phase } from '../run/phases/fault-script.ts';
+import type { Phase } from '../controller/phases/fault-script.ts';
+import type { PlanSummary } from '../facts/plan-summary.ts';
+import { type NemesisEvent, OperationCounts } from '../run-directory/operation-counts.ts';
 
 export const controlRunLabel = 'repeating the run without faults';
 /** Two closing laps have not shown whether an error has become more frequent. */

@@ -1,6 +1,6 @@
 // What a gate or a campaign reports, without any markup. Text is raw: each renderer in this directory escapes it for its own format.
 
-import type { Conclusion } from '../../harness/run/finished-run.ts';
+import type { Conclusion } from '../../checkers/checklist.ts';
 import type { LeftOut, RunCase } from '../files/junit-xml.ts';
 import type { Html } from '../html/escape.ts';
 import type { Look } from '../html/icons.ts';

@@ -3,8 +3,8 @@
 import type { NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import { randomNumbers } from '../../checkers/random-numbers.ts';
-import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
-import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
+import type { LeaderLine } from '../../harness/facts/leader-claims.ts';
+import type { FaultBand } from '../../harness/nemesis/nemesis.ts';
 import type { ObjectUnderTest, Request, Response } from './buggy-objects.fixture.ts';
 
 export const nodes = ['n1', 'n2', 'n3'];

@@ -1,7 +1,7 @@
 // Parses the sentence that `faultline why` prints, and checks each step, their order and the violation's name against the history.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { pairCalls, type RecordedCall } from './recorded-calls.fixture.ts';
 
 interface Outcome {

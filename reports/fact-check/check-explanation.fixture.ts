@@ -1,7 +1,7 @@
 // Parses the text that `faultline explain` prints for each violation of a run, and checks every sentence against the history.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { explanationText } from '../model/verdict-text.ts';
 import {
   collectionHeadlines,

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { budget } from '../../checkers/checker.ts';
 import { History } from '../../checkers/history/history.ts';
 import { builtInChecker } from '../../checkers/registry.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { causeSentence } from '../model/cause-sentence.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
 import { type ObjectUnderTest, objects } from './buggy-objects.fixture.ts';

@@ -7,7 +7,7 @@ import { mutated } from '../../checkers/objects/kv/brute-force.fixture.ts';
 import { type KvShape, simulatedKvOps } from '../../checkers/objects/kv/simulated-kv.fixture.ts';
 import { randomNumbers } from '../../checkers/random-numbers.ts';
 import { builtInChecker } from '../../checkers/registry.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
 import { checkExplanations } from './check-explanation.fixture.ts';
 

@@ -9,7 +9,7 @@ import { referencedIds } from '../../checkers/operation-reference.ts';
 import { randomNumbers } from '../../checkers/random-numbers.ts';
 import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts';
 import { isQuick, sampleSize } from '../../checkers/sample-size.fixture.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { markdownReport } from '../files/markdown.ts';
 import { RunView } from '../html/run-view.ts';
 import { nodeLogs } from '../html/sections/logs-section.ts';

@@ -1,6 +1,6 @@
 // Sentence forms: a template whose slots match calls, values and times, with a predicate that says whether the sentence is true.
 
-import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
+import type { LeaderLine } from '../../harness/facts/leader-claims.ts';
 import { actorOf, deedsOf, nounsOf, precedes, type RecordedCall } from './recorded-calls.fixture.ts';
 
 /** What the sentences about one violation are checked against. */

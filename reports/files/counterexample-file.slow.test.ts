@@ -11,7 +11,7 @@ import { modelNamed } from '../../checkers/objects/registry.ts';
 import { randomTransactions } from '../../checkers/transactions/differential/random-transactions.fixture.ts';
 import { historyOf as historyOfTransactions } from '../../checkers/transactions/differential/scripted-transactions.fixture.ts';
 import { transactional } from '../../checkers/transactions/transactional.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { counterexampleLines } from './counterexample-file.ts';
 
 const checkerOf = (name: string): Checker =>

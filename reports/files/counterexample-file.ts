@@ -3,7 +3,7 @@
 
 import { HistoryBuilder, type NewOp } from '../../checkers/history/history.ts';
 import { formatOp } from '../../checkers/history/json-lines/operation-json.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import type { Report } from '../report.ts';
 import { contextOf } from './counterexample-context.ts';
 

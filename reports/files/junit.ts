@@ -1,7 +1,7 @@
 // junit.xml: the run as one test case, so that one bug is one failed test, however many keys it affects. A
 // violation is a failure. An unknown result or a harness problem is an error, never a pass.
 
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { counterexampleTitle } from '../model/describe-violation.ts';
 import { eventLines } from '../model/excused-events.ts';
 import { incidentParts, remarkParts, violationParts } from '../model/verdict-parts.ts';

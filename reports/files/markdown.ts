@@ -1,6 +1,6 @@
 // summary.md: the verdict as a CI job summary.
 
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { counterexampleTitle, furtherViolations } from '../model/describe-violation.ts';
 import { raftParts } from '../model/raft-steps.ts';
 import {

@@ -1,7 +1,7 @@
 // The table of excused events on the page of a run.
 
-import { excuses } from '../../harness/run/verdict/excuses.ts';
-import { exitExcuses } from '../../harness/run/verdict/exit-excuses.ts';
+import { excuses } from '../../harness/verdict/excuses/excuses.ts';
+import { exitExcuses } from '../../harness/verdict/excuses/exit-excuses.ts';
 import { asSentence, capitalized } from '../model/describe-violation.ts';
 import { excuseCells, excuseColumns } from '../model/excuse-texts.ts';
 import { excusedTitle, type ListedEvent, listedEvents } from '../model/excused-events.ts';

@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
 import { History } from '../../checkers/history/history.ts';
 import { cluster } from '../../checkers/raft/cluster.fixture.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { junitReport } from '../files/junit.ts';
 import { hostileRun } from '../testdata/hostile-run.ts';
 import { describeInBrowser } from '../testdata/opened-page.ts';

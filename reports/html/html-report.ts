@@ -2,9 +2,10 @@
 // and without its script, which only adds a way to explore. A section that fails is replaced by a note, and the verdict is
 // always shown.
 
+import type { Conclusion } from '../../checkers/checklist.ts';
 import { liveness } from '../../checkers/faults/liveness.ts';
-import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
-import { nodesCheck } from '../../harness/run/verdict/recovery.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { nodesCheck } from '../../harness/verdict/checks/recovery.ts';
 import { excusedWarnings } from '../model/excused-events.ts';
 import { isImported } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';

@@ -1,7 +1,7 @@
 // Icons and words for verdicts and states. Each has its own shape and word, so that they can be distinguished without color.
 
 import type { Validity } from '../../checkers/checker.ts';
-import type { Conclusion } from '../../harness/run/finished-run.ts';
+import type { Conclusion } from '../../checkers/checklist.ts';
 import type { FaultAction } from '../model/fault-history.ts';
 import { type Html, html } from './escape.ts';
 import { type Color, paint } from './palette.ts';

@@ -1,7 +1,7 @@
 // Run data that several sections use. Each part is computed on first use, so that an error breaks only the
 // sections that use it, not the page.
 
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { closingWaitFrom } from '../model/closing-wait.ts';
 import { type FaultAction, faultActions, type ShadedSpan, shadedSpans } from '../model/fault-history.ts';
 import { type MissedRecovery, missedRecovery } from '../model/missed-recovery.ts';

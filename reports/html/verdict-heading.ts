@@ -1,7 +1,8 @@
 // The icon, the name and the sentence of a verdict at the top of a page.
 
+import type { Conclusion } from '../../checkers/checklist.ts';
 import type { Counterexample } from '../../checkers/counterexample.ts';
-import type { Conclusion, VerdictSentence } from '../../harness/run/finished-run.ts';
+import type { VerdictSentence } from '../../harness/api/run.ts';
 import { capitalized } from '../model/describe-violation.ts';
 import { type SentenceParts, sentenceParts } from '../model/sentence-parts.ts';
 import { type Html, html, prose } from './escape.ts';

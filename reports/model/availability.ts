@@ -4,9 +4,9 @@
 import { failoverGraceNanos, firstFailoverOf } from '../../checkers/faults/first-failover.ts';
 import { firstIndex } from '../../checkers/first-index.ts';
 import type { History } from '../../checkers/history/history.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import { countedCalls } from '../../harness/run/verdict/counted-calls.ts';
-import { slowLap } from '../../harness/run/verdict/listed-excuses.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { countedCalls } from '../../harness/verdict/checks/counted-calls.ts';
+import { slowLap } from '../../harness/verdict/excuses/listed-excuses.ts';
 import { type ShadedSpan, shadedSpans } from './fault-history.ts';
 import type { RunFacts } from './run-facts.ts';
 

@@ -1,6 +1,6 @@
 // Whether a verdict should lead to `faultline why`.
 
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { isImported } from './run-facts.ts';
 
 /** `why` reruns the test, so the run must have saved it: as data, or in earlier versions as a command. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
-import { faultBands, faultNames } from '../../harness/run/nemesis/registry.ts';
+import { faultBands, faultNames } from '../../harness/nemesis/registry.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
 import { causeSentence, faultsSentence } from './cause-sentence.ts';
 import { describeFaultsBetween } from './faults-at-answer.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Failure } from '../../checkers/actions/steps.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { parseSearch } from '../client/search.ts';
 import { RunView } from '../html/run-view.ts';
 import { propertiesSection } from '../html/sections/properties-section.ts';

@@ -5,7 +5,7 @@ import { isStorm } from '../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { groupBy } from '../../harness/core/group-by.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { abandonedOutages } from './abandoned-outages.ts';
 import { linksIn } from './fault-words.ts';
 import { type LeadSpan, timelinesOf } from './node-timelines.ts';

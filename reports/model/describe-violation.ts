@@ -7,7 +7,7 @@ import type { History } from '../../checkers/history/history.ts';
 import { invocationsOn } from '../../checkers/history/operation-kinds.ts';
 import { missedChange } from '../../checkers/linearizability/explain/deleted-key.ts';
 import { plural } from '../../checkers/plural.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { keyText, valueText } from '../text/operation-text.ts';
 import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { shownViolation } from '../violations/violation-kinds.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Step } from '../../harness/run/observers/explanation.ts';
+import type { Step } from '../../harness/run-directory/explanation.ts';
 import { evidenceLines, functionText, ownFrames } from './evidence-lines.ts';
 
 it.each([

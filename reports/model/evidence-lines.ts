@@ -1,7 +1,7 @@
 // Describes the code behind the steps that `why` highlights, for the terminal and for the report.
 
 import { shellWords } from '../../harness/core/process/shell-words.ts';
-import type { Evidence, Frame, Step, StepCode } from '../../harness/run/observers/explanation.ts';
+import type { Evidence, Frame, Step, StepCode } from '../../harness/run-directory/explanation.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { wrappedText } from '../text/wrap-text.ts';
 import { isClientMessage, isSameStep } from './merged-steps.ts';

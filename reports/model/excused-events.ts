@@ -3,8 +3,8 @@
 import { outageWords } from '../../checkers/coverage/outages.ts';
 import { type ExcusedEvent, mostTellingFirst, timesText } from '../../checkers/excused-event.ts';
 import { plural } from '../../checkers/plural.ts';
-import { levelOf } from '../../harness/run/verdict/excuses.ts';
-import { gapExcuses, staleTerm } from '../../harness/run/verdict/listed-excuses.ts';
+import { levelOf } from '../../harness/verdict/excuses/excuses.ts';
+import { gapExcuses, staleTerm } from '../../harness/verdict/excuses/listed-excuses.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 
 export interface ListedEvent extends ExcusedEvent {

@@ -15,8 +15,8 @@ import {
 import type { History } from '../../checkers/history/history.ts';
 import { nemesisEvents } from '../../checkers/history/operation-kinds.ts';
 import type { Json } from '../../checkers/json.ts';
-import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
-import { parseForced } from '../../harness/run/nemesis/targets.ts';
+import type { FaultBand } from '../../harness/nemesis/nemesis.ts';
+import { parseForced } from '../../harness/nemesis/targets.ts';
 import { wordsOf } from '../text/evidence-text.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';

@@ -13,7 +13,7 @@ import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { pushTo } from '../../checkers/push-to.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { safeLine } from '../text/safe-text.ts';
 import { abandonedOutages, revives } from './abandoned-outages.ts';
 import { attemptText, type FaultWords, faultWords } from './fault-words.ts';

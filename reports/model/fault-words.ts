@@ -7,7 +7,7 @@ import { isJsonObject, type Json } from '../../checkers/json.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { pushTo } from '../../checkers/push-to.ts';
 import { nanosPerMs } from '../../harness/core/time/clock.ts';
-import { diskFaults } from '../../harness/run/nemesis/machine/disk-faults.ts';
+import { diskFaults } from '../../harness/facts/disk-faults.ts';
 import { durationText } from '../text/time-text.ts';
 
 /** Every text is an imperative clause. */

@@ -4,7 +4,7 @@ import { type FaultSpan, isStorm, spansByHeal } from '../../checkers/faults/faul
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { plural } from '../../checkers/plural.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { abandonedOutages } from './abandoned-outages.ts';
 import { describeTargets, spanText } from './fault-history.ts';
 import type { Incident } from './incident.ts';

@@ -1,7 +1,7 @@
 // Log lines that must never appear, with the lines around them.
 
 import type { CheckResult } from '../../checkers/checker.ts';
-import type { ForbiddenLine } from '../../harness/run/verdict/recorded-facts.ts';
+import type { ForbiddenLine } from '../../harness/facts/recorded-facts.ts';
 
 const maxExcerpts = 3;
 

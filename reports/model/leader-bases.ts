@@ -1,8 +1,8 @@
 // How a run knew its leaders.
 
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import type { LeaderBasis } from '../../harness/run/leaders/find-leaders.ts';
+import type { LeaderBasis } from '../../harness/nemesis/leaders/find-leaders.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 
 /** Empty if it knew none, or inferred one and did not record from what. */
 export function leaderBases({ history, watched }: TestRun): readonly LeaderBasis[] {

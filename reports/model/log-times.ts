@@ -2,8 +2,8 @@
 // Timestamps come from the node's own clock, which a fault may have changed.
 
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import type { LogLine } from '../../harness/run-directory/watched-nodes.ts';
 
 /** The offset of a node's clock, as clock faults read it. */
 export interface ClockSample {

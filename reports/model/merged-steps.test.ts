@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Step } from '../../harness/run/observers/explanation.ts';
+import type { Step } from '../../harness/run-directory/explanation.ts';
 import { mergedSteps } from './merged-steps.ts';
 
 const step = (time: number, text: string, more: Partial<Step>): Step => ({

@@ -1,6 +1,6 @@
 // Merges the steps of the operations that `why` followed into one sequence. Pure.
 
-import type { Diagram, Evidence, Step } from '../../harness/run/observers/explanation.ts';
+import type { Diagram, Evidence, Step } from '../../harness/run-directory/explanation.ts';
 
 export interface MergedStep {
   readonly step: Step;

@@ -3,8 +3,8 @@
 import type { NodeSpan } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { isJsonObject } from '../../checkers/json.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import { type NodesDetails, nodesCheck } from '../../harness/run/verdict/recovery.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { type NodesDetails, nodesCheck } from '../../harness/verdict/checks/recovery.ts';
 import type { NodeStrip } from './node-timelines.ts';
 
 export function withMissingNodes(strips: readonly NodeStrip[], { history, result }: TestRun): NodeStrip[] {

@@ -2,7 +2,7 @@
 
 import { callBegunBy, type FaultSpan, faultCalls } from '../../checkers/faults/fault-spans.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { safeLine } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';
 import { asSentence } from './describe-violation.ts';

@@ -3,7 +3,7 @@
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { isJsonObject } from '../../checkers/json.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 
 export interface NodeEvent {
   readonly kind: 'crash' | 'removed' | 'added' | 'unconfirmed';

@@ -1,9 +1,9 @@
 // Selects the parts of the nodes' logs for a report: all of a short log, and otherwise those around the violations. Lines are passed one by one, so that logs of
 // any size need little memory.
 
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
-import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
+import type { LeaderLine } from '../../harness/facts/leader-claims.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import type { LogLine } from '../../harness/run-directory/watched-nodes.ts';
 import { citedActions, stepReports } from './cited-actions.ts';
 import { incidentOf } from './incident.ts';
 import { type Aligned, aligned, type ClockSample, stampOf } from './log-times.ts';

@@ -7,7 +7,7 @@ import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { operationRef } from '../../checkers/operation-reference.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { durationText, momentText } from '../text/time-text.ts';
 import { incidentOf } from './incident.ts';
 import { type LeadSpan, type NodeStrip, timelinesOf } from './node-timelines.ts';

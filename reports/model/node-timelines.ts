@@ -7,9 +7,9 @@ import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts'
 import type { History } from '../../checkers/history/history.ts';
 import { defined } from '../../harness/core/defined.ts';
 import type { Role } from '../../harness/core/roles.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
-import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
+import type { LeaderLine } from '../../harness/facts/leader-claims.ts';
+import type { FaultBand } from '../../harness/nemesis/nemesis.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 
 export interface LeadSpan {
   /** 0 if the system has no terms. */

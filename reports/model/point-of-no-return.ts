@@ -2,7 +2,7 @@
 // show one.
 
 import { plural } from '../../checkers/plural.ts';
-import type { RerunSample, Reruns } from '../../harness/run/observers/point-of-no-return.ts';
+import type { RerunSample, Reruns } from '../../harness/run-directory/point-of-no-return.ts';
 import { momentText } from '../text/time-text.ts';
 
 /** Fewer reruns than this say too little to be an end of the window. */

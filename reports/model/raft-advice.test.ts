@@ -1,8 +1,13 @@
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { type Connection, line, post, readTraffic } from '../../harness/run/raft/traffic.fixture.ts';
-import type { JudgedRun } from '../../harness/run/verdict/excuse.ts';
-import { judgeRaft } from '../../harness/run/verdict/judge-raft.ts';
+import {
+  type Connection,
+  line,
+  post,
+  readTraffic,
+} from '../../harness/controller/observers/raft/traffic.fixture.ts';
+import type { JudgedRun } from '../../harness/verdict/excuses/excuse.ts';
+import { judgeRaft } from '../../harness/verdict/raft/judge-raft.ts';
 import { validRun } from '../testdata/synthetic-run.ts';
 import { verdictText } from './verdict-text.ts';
 

@@ -1,7 +1,7 @@
 // The advice for Raft messages that were not understood. It is shown apart from the verdict, whose sentences are wrapped and shortened.
 
 import { mappingHint } from '../../checkers/raft/reading/mapping-hint.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { singleLine } from '../text/safe-text.ts';
 
 /** Empty unless an adapter declares Raft, and some decoded message was not understood. The lines are safe to print. */

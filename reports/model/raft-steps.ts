@@ -1,7 +1,7 @@
 // The messages that led to the first breach of Raft's rules, in words.
 
 import type { Scene } from '../../checkers/raft/story.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { lineOf, type Part } from './verdict-parts.ts';
 
 export function raftParts({ watched }: TestRun): Part[] {

@@ -1,7 +1,7 @@
 // Of all messages, the report shows those that carry the value of the violation, until they have arrived.
 
 import { expect, it } from 'vitest';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { RelevantMessages } from './relevant-messages.ts';
 
 it('keeps what carries the wrong element, up to its first arrival on each link', () => {

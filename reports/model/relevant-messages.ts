@@ -3,8 +3,8 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import type { Json } from '../../checkers/json.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import type { SeenMessage } from '../../harness/run/observers/watched-nodes.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import type { SeenMessage } from '../../harness/run-directory/watched-nodes.ts';
 
 const maxMessages = 60;
 /** Message members that hold identifiers rather than data. */

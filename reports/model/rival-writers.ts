@@ -4,8 +4,8 @@ import { awaitLeaderCall } from '../../checkers/faults/liveness.ts';
 import type { Op, Process } from '../../checkers/history/operation.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import { homeNodes } from '../../harness/core/roles.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import { refusingNodes } from '../../harness/run/leaders/write-evidence.ts';
+import { refusingNodes } from '../../harness/facts/refusals.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { safeLine } from '../text/safe-text.ts';
 import { isImported } from './run-facts.ts';
 

@@ -3,9 +3,9 @@
 import { countInvocations, countOperationsWhere } from '../../checkers/history/operation-kinds.ts';
 import { ignoredIn, ignoredLine } from '../../checkers/ignored.ts';
 import { levelOfGap, type Remark, textsAt } from '../../checkers/remark.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import { levelOf } from '../../harness/run/verdict/excuses.ts';
-import { idleNodesWords } from '../../harness/run/verdict/idle-nodes.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { levelOf } from '../../harness/verdict/excuses/excuses.ts';
+import { idleNodesWords } from '../../harness/verdict/notes/idle-nodes.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { asSentence } from './describe-violation.ts';
 import { excusedWarnings, uncheckedEvents, uncheckedLine } from './excused-events.ts';

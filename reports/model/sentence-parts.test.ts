@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { verdictSentence } from '../../harness/run/verdict/verdict-sentence.ts';
+import { verdictSentence } from '../../harness/verdict/verdict-sentence.ts';
 import { type SentenceParts, sentenceParts } from './sentence-parts.ts';
 
 const joined = ({ word, claim, joint, story, circumstances }: SentenceParts): string =>

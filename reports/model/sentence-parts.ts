@@ -1,8 +1,8 @@
 // Splits the sentence of a verdict into parts that can be styled separately.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
-import type { VerdictSentence } from '../../harness/run/finished-run.ts';
-import { reasonOf } from '../../harness/run/verdict/verdict-sentence.ts';
+import type { VerdictSentence } from '../../harness/api/run.ts';
+import { reasonOf } from '../../harness/verdict/verdict-sentence.ts';
 import { shortened } from '../text/safe-text.ts';
 
 export interface SentenceParts {

@@ -8,7 +8,7 @@ import {
   faultSpans,
 } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import type { NodeStrip } from './node-timelines.ts';
 
 /** By start. */

@@ -2,10 +2,11 @@
 // complete text of verdict-text.ts.
 
 import { styleText } from 'node:util';
+import type { Conclusion } from '../../checkers/checklist.ts';
 import { plural } from '../../checkers/plural.ts';
 import { shellWords } from '../../harness/core/process/shell-words.ts';
-import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
-import { reasonOf } from '../../harness/run/verdict/verdict-sentence.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { reasonOf } from '../../harness/verdict/verdict-sentence.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { durationText } from '../text/time-text.ts';
 import { splitTrailingCommand } from '../text/trailing-command.ts';

@@ -3,7 +3,7 @@
 import { failedReadsText } from '../../checkers/evidence/evidence.ts';
 import { isJsonObject } from '../../checkers/json.ts';
 import { plural } from '../../checkers/plural.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { countText } from '../text/safe-text.ts';
 import { asSentence } from './describe-violation.ts';
 import { runFacts } from './run-facts.ts';

@@ -1,7 +1,7 @@
 // Recognizes the commonest false alarm of a first test: several copies of a server that does not replicate.
 
 import { faultCalls, whyWithoutEffect } from '../../checkers/faults/fault-spans.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 
 /** One sentence if the run has a wrong result, and every partition found its links unused. Roles need not talk to their peers. */
 export function unconnectedNodes({ history, plan, result }: TestRun): string[] {

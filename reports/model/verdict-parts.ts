@@ -3,10 +3,10 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { plural } from '../../checkers/plural.ts';
 import { textsAt } from '../../checkers/remark.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import { workloadSummary } from '../../harness/run/verdict/conclude.ts';
-import { levelOf } from '../../harness/run/verdict/excuses.ts';
-import { raftCheck } from '../../harness/run/verdict/signatures.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { workloadSummary } from '../../harness/verdict/conclude.ts';
+import { levelOf } from '../../harness/verdict/excuses/excuses.ts';
+import { raftCheck } from '../../harness/verdict/signatures.ts';
 import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { asSentence, reductionText, type ViolationSection, violationSections } from './describe-violation.ts';
 import { excusedCount, excusedLine, excusedTitle, listedEvents } from './excused-events.ts';

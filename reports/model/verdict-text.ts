@@ -3,7 +3,7 @@
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { shellWords } from '../../harness/core/process/shell-words.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { reportLink } from '../text/report-link.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { watchDiagram } from '../violations/watch.ts';

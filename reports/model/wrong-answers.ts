@@ -4,7 +4,7 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import type { Counterexample, WrongAnswer } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { staleDataShapes } from '../../checkers/known-violations.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 
 /** The time at which the violation became certain, in nanoseconds since the start of the run: the completion of the culprit. */
 export function certainAt(history: History, answer: WrongAnswer): number {

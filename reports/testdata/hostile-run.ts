@@ -1,7 +1,7 @@
 // A run in which every external text tries to escape from the markup around it.
 
 import { History, type NewOp } from '../../checkers/history/history.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { ms } from './synthetic-ops.ts';
 import { runOf, staleCounterexample } from './synthetic-run.ts';
 

@@ -6,8 +6,8 @@ import { withConsistency } from '../../checkers/consistency/with-consistency.ts'
 import { History, type NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import { builtInChecker } from '../../checkers/registry.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
-import { faultBands } from '../../harness/run/nemesis/registry.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { faultBands } from '../../harness/nemesis/registry.ts';
 import { ms, second } from './synthetic-ops.ts';
 import { runOf } from './synthetic-run.ts';
 

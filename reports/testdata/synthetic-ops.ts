@@ -2,7 +2,7 @@
 
 import type { NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
-import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
+import type { FaultBand } from '../../harness/nemesis/nemesis.ts';
 
 export const ms = 1_000_000;
 export const second = 1_000 * ms;

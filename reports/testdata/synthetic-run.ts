@@ -3,7 +3,9 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
-import type { Conclusion, PlanSummary, TestRun } from '../../harness/run/finished-run.ts';
+import type { Conclusion } from '../../checkers/checklist.ts';
+import type { PlanSummary } from '../../harness/facts/plan-summary.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { bands, type Options, syntheticOps } from './synthetic-ops.ts';
 
 export function staleCounterexample(history: History): Counterexample {

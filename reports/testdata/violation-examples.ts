@@ -3,7 +3,7 @@
 import type { Counterexample, ViolationEvidence } from '../../checkers/counterexample.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { ms } from './synthetic-ops.ts';
 import { runOf } from './synthetic-run.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Call, Op, Process } from '../../checkers/history/operation.ts';
 import { replyOf } from '../../checkers/objects/kv/reading/read-reply.ts';
-import { exhausted, type OpGenerator, pending, type Thread } from '../../harness/run/generator/generator.ts';
+import { exhausted, type OpGenerator, pending, type Thread } from '../../harness/generator/generator.ts';
 import { type LiveWatch, liveMarkerName, liveWatchStep } from './live-watch.ts';
 import {
   highest,

@@ -3,7 +3,7 @@
 
 import type { Call } from '../../checkers/history/operation.ts';
 import type { Random } from '../../harness/core/random.ts';
-import { type OpGenerator, pending, type Thread } from '../../harness/run/generator/generator.ts';
+import { type OpGenerator, pending, type Thread } from '../../harness/generator/generator.ts';
 import {
   highest,
   isWatcher,

@@ -5,8 +5,8 @@ import { addedField } from '../../checkers/history/added-calls.ts';
 import type { Call, Op } from '../../checkers/history/operation.ts';
 import { writeOnceKey } from '../../checkers/objects/register/write-once-keys.ts';
 import { nanosPerSecond } from '../../harness/core/time/clock.ts';
-import { type Wrapper, wrapper } from '../../harness/run/generator/generator.ts';
-import { marked } from '../../harness/run/generator/marks.ts';
+import { type Wrapper, wrapper } from '../../harness/generator/generator.ts';
+import { marked } from '../../harness/generator/marks.ts';
 
 export const witnessKey = writeOnceKey(1);
 

@@ -2,8 +2,8 @@
 
 import type { Node } from '../../../harness/core/environment.ts';
 import type { SystemFault } from '../../../harness/core/system.ts';
-import { faultNames, faultSets } from '../../../harness/run/nemesis/registry.ts';
-import { stormFault } from '../../../harness/run/nemesis/storm/conditions.ts';
+import { stormFault } from '../../../harness/facts/storm-conditions.ts';
+import { faultNames, faultSets } from '../../../harness/nemesis/registry.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

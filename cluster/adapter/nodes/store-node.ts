@@ -2,7 +2,7 @@
 
 import type { Address, Node } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
-import { addMark } from '../../../harness/run/observers/node-marks.ts';
+import { addMark } from '../../../harness/run-directory/node-marks.ts';
 import type { StoreNode, StorePorts } from '../adapter.ts';
 import { localhostPortIn } from './localhost-ports.ts';
 

@@ -1,10 +1,10 @@
 // Runs several processes on one node. A shell starts them, and each can be killed, started, paused and resumed separately.
 
+import { assertionVariable } from '../../../harness/controller/observers/assertions/assertion-files.ts';
 import type { Node } from '../../../harness/core/environment.ts';
 import { quoted } from '../../../harness/core/process/shell.ts';
 import { stateLetterFunction } from '../../../harness/core/process/state-letter.ts';
 import type { ProcessAction } from '../../../harness/core/system.ts';
-import { assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
 
 /** By name: each program and its arguments. */
 export type StoreProcesses = Readonly<Record<string, readonly string[]>>;

@@ -1,14 +1,17 @@
 // Prepares and starts an adapter's nodes, and waits until they are ready.
 
+import {
+  assertionFile,
+  assertionVariable,
+} from '../../../harness/controller/observers/assertions/assertion-files.ts';
+import { raftLogFile } from '../../../harness/controller/observers/raft/files/message-files.ts';
 import { bypassProxies } from '../../../harness/core/bypass-proxies.ts';
 import type { Command, Node, NodeName } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import { AdapterError, EnvironmentError } from '../../../harness/core/errors.ts';
 import type { NodeStatus, OnStartError, SettingValues } from '../../../harness/core/system.ts';
 import { type RunTime, realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
-import { assertionFile, assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
-import { raftLogVariable } from '../../../harness/run/raft/file-source.ts';
-import { raftLogFile } from '../../../harness/run/raft/files/message-files.ts';
+import { raftLogVariable } from '../../../harness/facts/raft-roles.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import type { AdapterSoftware } from '../adapter-images.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';

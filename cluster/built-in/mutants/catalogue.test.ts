@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { faultDescriptions } from '../../../harness/run/nemesis/registry.ts';
+import { faultDescriptions } from '../../../harness/nemesis/registry.ts';
 import { correctServerRules } from '../server/server-rules.ts';
 import { RegisterMap } from '../state-machine/register.ts';
 import { mutantNamed, mutants } from './catalogue.ts';

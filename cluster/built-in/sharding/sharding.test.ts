@@ -1,9 +1,9 @@
 // Adds to counters while their shards move between groups, and while nodes fail in the middle of a move.
 
 import { describe, expect, test } from 'vitest';
+import { VirtualTime } from '../../../harness/controller/interpreter/virtual-time.fixture.ts';
 import { Stream } from '../../../harness/core/random.ts';
 import { nanosPerMs } from '../../../harness/core/time/clock.ts';
-import { VirtualTime } from '../../../harness/run/interpreter/virtual-time.fixture.ts';
 import { type Reply, type Request, resultReply } from '../server/request.ts';
 import { executeAll } from '../state-machine/operation.ts';
 import { RegisterMap } from '../state-machine/register.ts';

@@ -3,12 +3,12 @@
 import { describe, expect, it } from 'vitest';
 import { formatOp } from '../../../checkers/history/json-lines/operation-json.ts';
 import { runInMemory } from '../../../harness/campaigns/fuzz/register/trial/run-trial.ts';
+import type { RunOptions } from '../../../harness/controller/state/run-state.ts';
+import type { TestPlan } from '../../../harness/controller/state/test-plan.ts';
 import type { EnvironmentProvider, Grudge } from '../../../harness/core/environment.ts';
 import type { TestConfig } from '../../../harness/plan/config/test-config.ts';
 import { planTest } from '../../../harness/plan/plan-test.ts';
-import type { TestRun } from '../../../harness/run/finished-run.ts';
-import type { RunOptions } from '../../../harness/run/run-state.ts';
-import type { TestPlan } from '../../../harness/run/test-plan.ts';
+import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { type SimOptions, simEnvironment } from './simulated-environment.ts';
 import { simTime } from './simulated-time.ts';
 import type { Machine, Program } from './world/machine.ts';

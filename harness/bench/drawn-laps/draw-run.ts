@@ -1,13 +1,13 @@
 // Draws the laps of a store whose calls fail at known rates, and takes them through the decisions of a run and its control run.
 
 import { type Random, Stream } from '../../core/random.ts';
-import { type LapSeries, warmUpOf } from '../../run/liveness/lap-series.ts';
-import { lapSize } from '../../run/liveness/laps.ts';
-import { isOpen } from '../../run/liveness/lost-services.ts';
-import { controlSampleOf } from '../../run/liveness/read-laps.ts';
-import { type CountedCall, type Tally, tallyOfLap } from '../../run/liveness/tally.ts';
-import { controlLapsFor, doubtsOf, needsAnotherLap, weighLaps } from '../../run/liveness/weigh-laps.ts';
-import { answerOfControl, isNewError } from '../../run/verdict/control-evidence.ts';
+import { lapSize } from '../../facts/lap-size.ts';
+import { type CountedCall, type Tally, tallyOfLap } from '../../facts/tally.ts';
+import { answerOfControl, isNewError } from '../../verdict/checks/control-evidence.ts';
+import { type LapSeries, warmUpOf } from '../../verdict/laps/lap-series.ts';
+import { isOpen } from '../../verdict/laps/lost-services.ts';
+import { controlSampleOf } from '../../verdict/laps/read-laps.ts';
+import { controlLapsFor, doubtsOf, needsAnotherLap, weighLaps } from '../../verdict/laps/weigh-laps.ts';
 
 /** The chance that a call fails, by the node's number from 0. `isOverdue`: the recovery timeout has passed. */
 type ErrorRate = (node: number, isOverdue: boolean) => number;

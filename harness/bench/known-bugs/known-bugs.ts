@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import type { TrialViolation } from '../../campaigns/fuzz/trial-line.ts';
-import { assertionName } from '../../run/assertions/assertions.ts';
-import { killsProcess } from '../../run/nemesis/registry.ts';
+import { assertionName } from '../../facts/assertions.ts';
+import { killsProcess } from '../../nemesis/registry.ts';
 import type { Compactions } from './compactions.ts';
 
 /** A violation that a campaign saved. */

@@ -9,7 +9,7 @@ import { findingLabel } from '../../campaigns/fuzz/campaign-news.ts';
 import type { TrialLine } from '../../campaigns/fuzz/trial-line.ts';
 import { migrateReleasedLine } from '../../campaigns/released/fuzz/trial-line.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
 import { compactionsOf } from './compactions.ts';
 import type { Campaign, ObservedFinding } from './known-bugs.ts';
 

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { compare } from './compare.ts';
 import { listedTests } from './known-differences.ts';
 import { runSuite } from './run-suite.ts';

@@ -5,7 +5,7 @@ import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { architectureOf } from '../../core/process/architectures.ts';
-import { simulatorFor } from '../../environments/simulator/simulator-binary.ts';
+import { simulatorFor } from '../../simulator/simulator-binary.ts';
 import { listedTests } from './known-differences.ts';
 import { checkout, prepareSuite, type SuiteCommand } from './suites.ts';
 
@@ -27,7 +27,7 @@ function onLinux(): readonly string[] {
 }
 
 function inSimulator(directory: string): readonly string[] {
-  const built = join(checkout, 'dist/harness/environments/simulator');
+  const built = join(checkout, 'dist/harness/simulator');
   const flags = ['--seed', '1', '--out', join(directory, 'out'), '--keep', directory];
   const script = ': <"/sim/machines n1"; : <"/sim/disk n1"; SIM_MACHINE=n1 "$@"; exit';
   return [simulatorFor(architectureOf(process) ?? 'x64', built), ...flags, '--', 'sh', '-ec', script, 'sh'];

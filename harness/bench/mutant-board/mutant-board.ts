@@ -7,10 +7,10 @@ import type { Mutant } from '../../../cluster/built-in/mutants/mutant.ts';
 import { findingsOfMutant, type RunTrial } from '../../campaigns/fuzz/register/trial/findings-of-mutant.ts';
 import { drawTrial } from '../../campaigns/fuzz/register/trial/trial.ts';
 import { UsageError } from '../../core/errors.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { parseScriptFlags, wholeFlag } from '../../core/process/script-flags.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { forEachConcurrently } from '../../core/workers/concurrently.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 
 export interface BoardTools {
   readonly say: (text: string) => void;

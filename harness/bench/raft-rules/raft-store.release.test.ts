@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runIn } from '../../cli/end-to-end/tool-in-process.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from '../../cli/end-to-end/warm-simulator.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 
 let place: WarmWorkplace;
 beforeAll(async () => {

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { isInstalled } from '../../cli/end-to-end/compiled-tool.fixture.ts';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { repeatRuns } from './repeat-runs.ts';
 
 const canRun = canSimulate() && ['go', 'cc', 'python3'].every(isInstalled);

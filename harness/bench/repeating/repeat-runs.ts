@@ -7,8 +7,8 @@ import { execa } from 'execa';
 import { printedResults } from '../../campaigns/runner/printed-results.ts';
 import { areIdentical, firstDifference } from '../../campaigns/simulation/run-difference.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { tickVariable } from '../../environments/simulator/launch.ts';
-import { readSimulationFacts } from '../../environments/simulator/simulation-facts.ts';
+import { tickVariable } from '../../simulator/launch.ts';
+import { readSimulationFacts } from '../../simulator/simulation-facts.ts';
 
 const builds = {
   node: [],

@@ -28,9 +28,12 @@ export async function trialsPerCpuMinute(dist: string, system: string, trials: n
   const { simulateStore } = await load<typeof import('../../campaigns/simulation/simulate-store.ts')>(
     'campaigns/simulation/simulate-store',
   );
-  const warmPath = 'environments/simulator/warm-simulators';
-  const warm = existsSync(fileOf(warmPath))
-    ? await load<typeof import('../../environments/simulator/warm-simulators.ts')>(warmPath)
+  // Builds up to 0.9.0 have the simulator among the environments.
+  const warmPath = ['simulator/warm-simulators', 'environments/simulator/warm-simulators'].find((path) =>
+    existsSync(fileOf(path)),
+  );
+  const warm = warmPath
+    ? await load<typeof import('../../simulator/warm-simulators.ts')>(warmPath)
     : undefined;
   // The adapter may build its store when it is loaded.
   const { objects = {}, roles } = (await systemOfConfig({ system })) ?? {};

@@ -1,7 +1,7 @@
 // Compares a verdict with what the store itself recorded. It uses none of the rules that led to the verdict. Pure.
 
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { type Bug, type Combination, type Habit, undecidableHabits, victimOf } from './combinations.ts';
 
 export interface Observation {

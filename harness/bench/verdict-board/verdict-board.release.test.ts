@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { type Combination, describeCombination } from './combinations.ts';
 import { gradeOf } from './grade.ts';
 import { compileStore, runCombination } from './run-combination.ts';

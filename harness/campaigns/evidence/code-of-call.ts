@@ -1,6 +1,6 @@
 // Names the store's code behind a call: its stack, and the functions that had run for the operation and returned.
 
-import type { Frame, StepCode } from '../../run/observers/explanation.ts';
+import type { Frame, StepCode } from '../../run-directory/explanation.ts';
 import { type Call, type Capture, type FunctionEntry, taskOf } from '../inspection/journal.ts';
 import { goHandOffs } from '../stacks/symbols.ts';
 import { type FollowedOperation, isReply } from './follow-operation.ts';

@@ -1,6 +1,6 @@
 // Tells what became of a write to a file: whether it was synced, and what a power loss dropped.
 
-import { parseLosses } from '../../environments/simulator/power-losses.ts';
+import { parseLosses } from '../../simulator/power-losses.ts';
 import { type FileWrite, type PowerLoss, type Sync, taskOf } from '../inspection/journal.ts';
 import { covers } from './follow-operation.ts';
 import type { Traffic } from './traffic.ts';

@@ -3,8 +3,8 @@
 import { entryText, logEndText } from '../../../checkers/raft/events.ts';
 import type { Election } from '../../../checkers/raft/overview/election-log.ts';
 import { isFolded, type RaftOverview } from '../../../checkers/raft/overview/overview.ts';
-import type { Step } from '../../run/observers/explanation.ts';
-import { readLeaders } from '../../run/run-directory/read-leaders.ts';
+import type { Step } from '../../run-directory/explanation.ts';
+import { readLeaders } from '../../run-directory/leaders-file.ts';
 
 const maxStepsPerGroup = 24;
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { cluster } from '../../../checkers/raft/cluster.fixture.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
-import { noEvidence } from '../../run/observers/explanation.ts';
+import { noEvidence } from '../../run-directory/explanation.ts';
 import { withLogEvidence, withoutRepeats } from './log-evidence.ts';
 
 it('shows a rare line from before a retry loop', () => {

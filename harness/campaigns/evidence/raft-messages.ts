@@ -2,10 +2,10 @@
 
 import { scenesOf } from '../../../checkers/raft/story.ts';
 import { sceneTime } from '../../../reports/model/raft-steps.ts';
-import type { TestRun } from '../../run/finished-run.ts';
-import type { LogExcerpt } from '../../run/observers/explanation.ts';
-import { readRaftRecording } from '../../run/raft/recording-file.ts';
-import { raftCheck, signatureIn } from '../../run/verdict/signatures.ts';
+import type { LogExcerpt } from '../../run-directory/explanation.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { readRaftRecording } from '../../run-directory/raft/recording-file.ts';
+import { raftCheck, signatureIn } from '../../verdict/signatures.ts';
 
 /** Undefined unless the run's messages show a breach with this signature. */
 export async function raftMessages(

@@ -3,7 +3,7 @@
 import { constants } from 'node:os';
 import { defined } from '../../core/defined.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import type { Step } from '../../run/observers/explanation.ts';
+import type { Step } from '../../run-directory/explanation.ts';
 import type { PowerLoss } from '../inspection/journal.ts';
 import { type Call, clientMachine } from '../inspection/journal.ts';
 import { crashText, failureText, fileText, previewOf, rangeText } from './call-text.ts';

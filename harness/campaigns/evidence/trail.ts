@@ -6,7 +6,7 @@ import { operationNumber } from '../../../reports/model/operation-numbers.ts';
 import { keyText, operationText } from '../../../reports/text/operation-text.ts';
 import { momentText } from '../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 import { type Call, clientMachine, type Recorded, type Transfer, taskOf } from '../inspection/journal.ts';
 import type { RunViolation } from '../runner/run-violation.ts';
 import { previewOf } from './call-text.ts';

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { copyDirectory } from '../../core/copy-directory.ts';
 import { UsageError } from '../../core/errors.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
-import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { replaceJson } from '../../run-directory/series-directory.ts';
 import { readCauses } from '../runner/found-causes.ts';
 import { writeDocument } from '../runner/write-document.ts';
 import { type Campaign, campaignFormat, campaignShape } from './campaign.ts';

@@ -3,9 +3,9 @@
 import { createHash } from 'node:crypto';
 import { type Goal } from '../../../checkers/checklist.ts';
 import { defined } from '../../core/defined.ts';
+import { version } from '../../core/version.ts';
+import { everyPair } from '../../nemesis/fault-targets.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
-import { everyPair } from '../../run/nemesis/fault-targets.ts';
-import { version } from '../../run/version.ts';
 import { type FuzzOptions, flagsFromFuzzOptions, selectOptions } from './fuzz-options.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
 import type { FuzzTarget } from './fuzz-target.ts';

@@ -12,8 +12,8 @@ import {
 } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
-import { conclusions } from '../../run/exit-codes.ts';
-import { reasonOf, verdictSentence } from '../../run/verdict/verdict-sentence.ts';
+import { conclusions } from '../../core/exit-codes.ts';
+import { reasonOf, verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { releasedGoals } from '../released/fuzz/campaign-plan.ts';
 import { checklistShape, excusedMembers, extentShape } from '../runner/checklist-shape.ts';
 import { nodeLogShape } from '../runner/failed-node-log.ts';

@@ -4,7 +4,7 @@ import type { Checklist } from '../../../checkers/checklist.ts';
 import type { Extent } from '../../../checkers/coverage/extent.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { uncheckedEvents } from '../../../reports/model/excused-events.ts';
-import { levelOf } from '../../run/verdict/excuses.ts';
+import { levelOf } from '../../verdict/excuses/excuses.ts';
 import type { Omission } from '../runner/omission.ts';
 import { networkOmissions } from './network-omissions.ts';
 import { raftOmissions } from './raft-omissions.ts';

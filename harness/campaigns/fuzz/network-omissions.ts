@@ -1,8 +1,8 @@
 // Says so if no run has disturbed the network. Such runs can be valid for a store whose replication is broken.
 
 import { type Extent, hasRuns } from '../../../checkers/coverage/extent.ts';
-import { hitsOnlyLinks } from '../../run/nemesis/fault-traits.ts';
-import { faultTraits } from '../../run/nemesis/registry.ts';
+import { hitsOnlyLinks } from '../../facts/fault-traits.ts';
+import { faultTraits } from '../../nemesis/registry.ts';
 import type { Omission } from '../runner/omission.ts';
 
 export function networkOmissions(extent: Extent | undefined): readonly Omission[] {

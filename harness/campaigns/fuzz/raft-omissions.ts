@@ -4,9 +4,9 @@ import type { Checklist } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { raftRuleNames } from '../../../checkers/raft/rule-names.ts';
 import { situationNames, situations } from '../../../checkers/raft/situations.ts';
-import { noCaseText, rulesText } from '../../run/verdict/judge-raft.ts';
-import { idleRaftRules, unseenRaft } from '../../run/verdict/listed-excuses.ts';
-import { raftCheck } from '../../run/verdict/signatures.ts';
+import { idleRaftRules, unseenRaft } from '../../verdict/excuses/listed-excuses.ts';
+import { noCaseText, rulesText } from '../../verdict/raft/judge-raft.ts';
+import { raftCheck } from '../../verdict/signatures.ts';
 import type { Omission } from '../runner/omission.ts';
 
 /** `items` are those of all runs. None unless Raft's rules held in one. */

@@ -5,8 +5,8 @@ import { addUp, type Checklist, type ChecklistItem } from '../../../checkers/che
 import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts';
 import { eventKey } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
-import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
-import { withoutReadSettings } from '../../run/verdict/unused-settings.ts';
+import { withoutCheckedFailover } from '../../verdict/checks/judge-failover.ts';
+import { withoutReadSettings } from '../../verdict/notes/unused-settings.ts';
 import {
   type Campaign,
   type CampaignFinding,

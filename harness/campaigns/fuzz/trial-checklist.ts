@@ -13,7 +13,7 @@ import {
 } from '../../../checkers/checklist.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import { completionGoal, harnessGoal, withoutMutantGoal } from '../../run/verdict/run-checklist.ts';
+import { completionGoal, harnessGoal, withoutMutantGoal } from '../../verdict/run-checklist.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 
 /** Unlike a test, a trial need not see each of its faults take effect, or a mutant's bug. Other trials can show these. */

@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 import { defined } from '../../core/defined.ts';
-import type { TestRun } from '../../run/finished-run.ts';
-import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { reasonOf } from '../../verdict/verdict-sentence.ts';
 import { outcomeShape, violationShape } from '../runner/attempt.ts';
 import { extentShape, goalsShape } from '../runner/checklist-shape.ts';
 import { failedNodeLog } from '../runner/failed-node-log.ts';

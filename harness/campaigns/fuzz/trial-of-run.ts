@@ -5,7 +5,7 @@ import { UsageError } from '../../core/errors.ts';
 import { givenSettings } from '../../plan/config/test-config.ts';
 import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { planTest } from '../../plan/plan-test.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
 import type { SavedTrial } from './corpus.ts';
 import { runTrial } from './register/trial/run-trial.ts';
 import type { Trial } from './register/trial/trial.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import type { Conclusion } from '../../../checkers/checklist.ts';
 import { History } from '../../../checkers/history/history.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
-import type { Conclusion } from '../../run/finished-run.ts';
 import { assertLinearizable } from './assert-linearizable.ts';
 // oxlint-disable-next-line import/no-unassigned-import -- it adds the matcher
 import './vitest-matcher.ts';

@@ -1,13 +1,18 @@
 // The verdict of a gate, from the checklists of its tests and its campaign, and the requirements of its policy.
 
-import { type Checklist, conclusionOf, itemFor, notShown } from '../../../checkers/checklist.ts';
+import {
+  type Checklist,
+  type Conclusion,
+  conclusionOf,
+  itemFor,
+  notShown,
+} from '../../../checkers/checklist.ts';
 import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts';
 import { distinctEvents } from '../../../checkers/excused-event.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
-import type { Conclusion } from '../../run/finished-run.ts';
-import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
+import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
 import { hasSignature } from '../runner/attempt.ts';
 import { acceptanceNote, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';

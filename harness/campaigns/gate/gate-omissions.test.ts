@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { unusedSettings } from '../../run/verdict/unused-settings.ts';
+import { unusedSettings } from '../../verdict/notes/unused-settings.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from '../fuzz/campaign.fixture.ts';
 import { missedOpeningShape } from '../fuzz/missed-opening.ts';
 import { concludeGate } from './conclude-gate.ts';

@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
+import type { Conclusion } from '../../../checkers/checklist.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { readMany } from '../../core/read-many.ts';
-import type { Conclusion } from '../../run/finished-run.ts';
 import {
   directories,
   gateKinds,
@@ -14,7 +14,7 @@ import {
   newestFirst,
   type RunListing,
   unreadable,
-} from '../../run/run-directory/list-runs.ts';
+} from '../../run-directory/list-runs.ts';
 import { representativeRun } from '../fuzz/campaign.ts';
 import { campaignKind, isCampaignDirectory, readCampaign } from '../fuzz/campaign-directory.ts';
 import { exercisedNames } from '../fuzz/reports/campaign-facts.ts';

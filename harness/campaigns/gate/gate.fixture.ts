@@ -1,7 +1,7 @@
 // Fixtures for gates and their test cases.
 
-import type { Conclusion } from '../../run/finished-run.ts';
-import { type Attempt } from '../runner/attempt.ts';
+import type { Conclusion } from '../../../checkers/checklist.ts';
+import type { Attempt } from '../runner/attempt.ts';
 import type { Gate, TestCase } from './gate.ts';
 
 export function testCase(name: string, changes: Partial<TestCase> = {}): TestCase {

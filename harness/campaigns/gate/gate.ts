@@ -1,11 +1,12 @@
 // A gate runs many tests and a fuzz campaign, and gives one verdict. These types describe gate.json.
 
+import type { Conclusion } from '../../../checkers/checklist.ts';
 import type { Extent } from '../../../checkers/coverage/extent.ts';
 import type { StatusRow } from '../../../reports/html/status-list.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
-import type { AdditionName } from '../../run/additions.ts';
-import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
-import type { Upgrade } from '../../run/nemesis/process/version-pair.ts';
+import type { VerdictSentence } from '../../api/run.ts';
+import type { AdditionName } from '../../facts/additions.ts';
+import type { Upgrade } from '../../facts/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { FuzzFlags } from '../fuzz/fuzz-options.ts';
 import type { Attempt } from '../runner/attempt.ts';

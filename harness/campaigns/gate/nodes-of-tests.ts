@@ -1,7 +1,7 @@
 // The clusters that a campaign takes from the tests of its system.
 
+import { minNodesOf } from '../../nemesis/registry.ts';
 import { runningEnvironments } from '../../plan/settings/scopes.ts';
-import { minNodesOf } from '../../run/nemesis/registry.ts';
 import { type FuzzOptions, maxSize } from '../fuzz/fuzz-options.ts';
 import { faultOf, largeClusterSize, nodeCount } from '../fuzz/store/search-space.ts';
 import type { GateTest } from './gate-config.ts';

@@ -2,7 +2,7 @@
 
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { settingNames } from '../../plan/system-settings.ts';
-import { settingSignature } from '../../run/verdict/unused-settings.ts';
+import { settingSignature } from '../../verdict/notes/unused-settings.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import { flagValue } from './matrix.ts';
 import type { TestOutcome } from './test-outcome.ts';

@@ -2,13 +2,13 @@
 
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
 import { safeLine } from '../../../reports/text/safe-text.ts';
+import { exitCodeOf } from '../../core/exit-codes.ts';
 import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
 import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
 import { integerInRange } from '../../plan/flags/flag-values.ts';
 import type { TestArguments } from '../../plan/flags/test-options.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
-import { exitCodeOf } from '../../run/exit-codes.ts';
-import { createSeriesDirectory } from '../../run/run-directory/series-directory.ts';
+import { createSeriesDirectory } from '../../run-directory/series-directory.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { print, printJson } from '../../terminal/runnable-commands.ts';
 import { StatusLine } from '../../terminal/status-line.ts';

@@ -2,11 +2,11 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { signatureOf } from '../runner/attempt.ts';
 import { testsNotValid } from './conclude-gate.ts';
 import type { TestCase } from './gate.ts';
-import { type TestOutcome } from './test-outcome.ts';
+import type { TestOutcome } from './test-outcome.ts';
 
 /** `words` is the command line, without `faultline` and without a seed. */
 export function testCaseWithSeed(

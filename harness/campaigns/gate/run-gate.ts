@@ -2,7 +2,7 @@
 
 import { defined } from '../../core/defined.ts';
 import { noteViolation } from '../../core/process/exit-guard.ts';
-import { gitCommit } from '../../run/run-directory/provenance.ts';
+import { gitCommit } from '../../run-directory/provenance.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { RunDetails } from '../fuzz/reports/finding-pictures.ts';
 import { resumedWithinThresholds } from '../released/gate/resumed-thresholds.ts';

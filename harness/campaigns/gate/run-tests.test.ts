@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Conclusion } from '../../run/finished-run.ts';
-import { type Attempt } from '../runner/attempt.ts';
+import type { Conclusion } from '../../../checkers/checklist.ts';
+import type { Attempt } from '../runner/attempt.ts';
 import { attempt, testCase } from './gate.fixture.ts';
 import type { TestCase } from './gate.ts';
 import { runTests, type Schedule } from './run-tests.ts';

@@ -4,9 +4,9 @@ import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts'
 import { distinctEvents } from '../../../checkers/excused-event.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import { defined } from '../../core/defined.ts';
-import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
-import { unshownReplication } from '../../run/verdict/listed-excuses.ts';
-import { withoutReadSettings } from '../../run/verdict/unused-settings.ts';
+import { withoutCheckedFailover } from '../../verdict/checks/judge-failover.ts';
+import { unshownReplication } from '../../verdict/excuses/listed-excuses.ts';
+import { withoutReadSettings } from '../../verdict/notes/unused-settings.ts';
 import { type Campaign, excusedOf } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
 import { withoutCheckedRules } from '../fuzz/raft-omissions.ts';

@@ -2,11 +2,11 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { runTest } from '../../controller/run-test.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { planConfig } from '../../plan/plan-config.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import { runTest } from '../../run/run-test.ts';
 import { trialOfRun } from '../fuzz/trial-of-run.ts';
 import { differencesOf, replayRun } from './replay-run.ts';
 

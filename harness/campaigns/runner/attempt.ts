@@ -4,17 +4,17 @@ import * as v from 'valibot';
 import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
 import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
+import { conclusions } from '../../core/exit-codes.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { matchingSignatures } from '../../core/released/bundle-signatures.ts';
-import { conclusions } from '../../run/exit-codes.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 import {
   counterexampleName,
   customSignature,
   namesWrongResult,
   signatureIn,
-} from '../../run/verdict/signatures.ts';
-import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
+} from '../../verdict/signatures.ts';
+import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { withFormerLossSignatures } from '../released/lost-transactions.ts';
 import { checklistShape, excusedShape, extentShape } from './checklist-shape.ts';
 import { failedNodeLog, nodeLogShape } from './failed-node-log.ts';

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { goalKinds, itemStatuses, obstacles } from '../../../checkers/checklist.ts';
 import { exceptionKinds } from '../../../checkers/excused-event.ts';
 import { evidenceUnits } from '../../../checkers/item-evidence.ts';
-import { frameSchema } from '../../run/observers/explanation.ts';
+import { frameSchema } from '../../run-directory/explanation.ts';
 
 const goal = { kind: v.picklist(goalKinds), name: v.string() };
 const item = {

@@ -1,7 +1,7 @@
 // Decides whether the configuration accepts a run's violations. Each kind or signature needs its own entry.
 
+import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
-import type { TestPlan } from '../../run/test-plan.ts';
 import { type Attempt, hasSignature, signatureOf, type Violation } from './attempt.ts';
 
 /** A known violation. It applies to tests and fuzz trials that match all of the given properties. */

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { shortened } from '../../../reports/text/safe-text.ts';
-import type { HarnessProblem } from '../../run/finished-run.ts';
+import type { HarnessProblem } from '../../api/run.ts';
 
 const maxLines = 5;
 const maxLineLength = 160;

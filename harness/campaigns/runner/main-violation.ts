@@ -3,7 +3,7 @@
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 import { hasSignature, reproduces, signatureOf, type ViolationName } from './attempt.ts';
 import { isSameKind, type RunViolation, violationsIn } from './run-violation.ts';
 

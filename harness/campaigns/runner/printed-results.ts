@@ -1,7 +1,7 @@
 // Reads the output of `faultline test --json`.
 
 import type { HarnessProblem } from '../../api/run.ts';
-import type { ResultLocation } from '../../run/run-directory/result-location.ts';
+import type { ResultLocation } from '../../run-directory/result-location.ts';
 
 interface PrintedResults extends ResultLocation {
   readonly reason: string;

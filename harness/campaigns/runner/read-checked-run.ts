@@ -3,7 +3,7 @@
 import { checkRecording } from '../../check/check-recording.ts';
 import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
 import { settings } from '../../plan/settings/settings.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 
 export async function readCheckedRun(directory: string, { isOwnRun = false } = {}): Promise<TestRun> {
   const timeMs = settings.checkTimeoutMs.default;

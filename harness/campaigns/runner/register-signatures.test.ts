@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { crashSite, describeCrash } from '../../core/process/crash-site.ts';
 import { formerCrashSites } from '../../core/released/former-crash-names.ts';
-import { isKnownViolation } from '../../run/verdict/signatures.ts';
+import { isKnownViolation } from '../../verdict/signatures.ts';
 import { hasSignature } from './attempt.ts';
 
 const crash = (message: string, ...frames: readonly string[]) => ({

@@ -6,7 +6,7 @@ import { isQuick } from '../../../checkers/sample-size.fixture.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { crashCases } from '../../core/process/crash-cases.fixture.ts';
 import { crashExcerpt } from '../../core/process/process-log.ts';
-import { crashChecker } from '../../run/verdict/crash-checker.fixture.ts';
+import { crashChecker } from '../../verdict/checks/crash-checker.fixture.ts';
 import { hasSignature, onePerSignature, violationsOf } from './attempt.ts';
 import { acceptanceOf } from './expected-violations.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { staleCounterexample, staleRun } from '../../../reports/testdata/synthetic-run.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 import { followedViolation, type RunViolation, violationsIn } from './run-violation.ts';
 
 const stale = staleRun();

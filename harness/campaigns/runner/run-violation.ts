@@ -10,8 +10,8 @@ import { defined } from '../../core/defined.ts';
 import { type UnexpectedExit } from '../../core/environment.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { assertionName, assertionsPart } from '../../run/assertions/assertions.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import { assertionName, assertionsPart } from '../../facts/assertions.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 import { signatureOf, type Violation, violationsOf } from './attempt.ts';
 
 export interface RunViolation extends Violation {

@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { earlyExitIn } from '../../core/process/exit-guard.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { jobsForAllCores } from '../../core/workers/concurrently.ts';
 import { type TaskOutcome, WorkerPool } from '../../core/workers/worker-pool.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 import { type Attempt, attemptOf, failedAttempt } from './attempt.ts';
 import { usageMessageIn } from './usage-message.ts';
 

@@ -5,7 +5,7 @@ import type { Document } from '../../../reports/document/document.ts';
 import { markdownText } from '../../../reports/document/markdown.ts';
 import { pageText } from '../../../reports/document/page.ts';
 import { junitText } from '../../../reports/document/plain-text.ts';
-import { replaceFile } from '../../run/run-directory/series-directory.ts';
+import { replaceFile } from '../../run-directory/series-directory.ts';
 
 const renderers = { 'report.html': pageText, 'junit.xml': junitText, 'summary.md': markdownText };
 

@@ -2,7 +2,7 @@
 
 import { conclusionOf, itemFor } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { exitCodeOf } from '../../run/exit-codes.ts';
+import { exitCodeOf } from '../../core/exit-codes.ts';
 import { guarantees } from './guarantees/registry.ts';
 import type { Scorecard, Standing } from './scorecard.ts';
 

@@ -2,11 +2,11 @@
 
 import type { Json } from '../../../checkers/json.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { type OpGenerator, pipe } from '../../run/generator/generator.ts';
-import { once, phases } from '../../run/generator/order.ts';
-import { repeat } from '../../run/generator/sources.ts';
-import { sleep } from '../../run/generator/timing.ts';
-import { faultBands } from '../../run/nemesis/registry.ts';
+import { type OpGenerator, pipe } from '../../generator/generator.ts';
+import { once, phases } from '../../generator/order.ts';
+import { repeat } from '../../generator/sources.ts';
+import { sleep } from '../../generator/timing.ts';
+import { faultBands } from '../../nemesis/registry.ts';
 import type { Setting } from './scorecard.ts';
 
 export interface FaultRound {

@@ -4,13 +4,13 @@
 import type { History } from '../../../checkers/history/history.ts';
 import { runFacts } from '../../../reports/model/run-facts.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { type OpGenerator, pipe, type Thread } from '../../run/generator/generator.ts';
-import { phases as inTurn, once } from '../../run/generator/order.ts';
-import { fromFunction, none, repeat } from '../../run/generator/sources.ts';
-import { onClients, onNemesis, onThreads } from '../../run/generator/threads.ts';
-import { timeLimit } from '../../run/generator/timing.ts';
-import type { LeaderLine } from '../../run/observers/watch-leaders.ts';
-import type { Workload } from '../../run/workload.ts';
+import type { LeaderLine } from '../../facts/leader-claims.ts';
+import { type OpGenerator, pipe, type Thread } from '../../generator/generator.ts';
+import { phases as inTurn, once } from '../../generator/order.ts';
+import { fromFunction, none, repeat } from '../../generator/sources.ts';
+import { onClients, onNemesis, onThreads } from '../../generator/threads.ts';
+import { timeLimit } from '../../generator/timing.ts';
+import type { Workload } from '../../generator/workload.ts';
 import { latencyOf } from './measured-values.ts';
 import type { Speed } from './scorecard.ts';
 

@@ -8,8 +8,8 @@ import { type NodeStrip, nodeTimelines } from '../../../reports/model/node-timel
 import { runFacts } from '../../../reports/model/run-facts.ts';
 import { wordsOf } from '../../../reports/text/evidence-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import type { FaultBand } from '../../run/nemesis/nemesis.ts';
-import type { LeaderLine } from '../../run/observers/watch-leaders.ts';
+import type { LeaderLine } from '../../facts/leader-claims.ts';
+import type { FaultBand } from '../../nemesis/nemesis.ts';
 import { latencyOf, msOf } from './measured-values.ts';
 import type { Heal, Round, Speed } from './scorecard.ts';
 

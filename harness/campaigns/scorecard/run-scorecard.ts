@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
-import { replaceFile, replaceJson } from '../../run/run-directory/series-directory.ts';
+import { replaceFile, replaceJson } from '../../run-directory/series-directory.ts';
 import { orderExperiments } from './experiment-order.ts';
 import { guarantees } from './guarantees/registry.ts';
 import { type ExperimentOptions, runExperiment } from './run-experiment.ts';

@@ -1,8 +1,8 @@
 // Explains why a simulated run and its replay differ, by the inputs that changed between them.
 
-import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import { describeProjectChanges, readComposeRecord } from '../../plan/user-files/compose-file.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
+import { readSimulationFacts, type SimulationFacts } from '../../simulator/simulation-facts.ts';
 import { changedFiles, changedVariables } from './input-files.ts';
 import { changedImages } from './store-images.ts';
 

@@ -6,16 +6,12 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as fc from '../../../checkers/fast-check.fixture.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import {
-  canSimulate,
-  compileTestBinary,
-  type TestBinary,
-} from '../../environments/simulator/native/simulator.fixture.ts';
 import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
 import type { RecordedCall } from '../../plan/faults/fault-recording.ts';
 import { endingAt, fromTime, invokedFaultCalls, withFaultCalls } from '../../plan/faults/variations.ts';
 import { planConfig } from '../../plan/plan-config.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
+import { canSimulate, compileTestBinary, type TestBinary } from '../../simulator/native/simulator.fixture.ts';
 import { type StoreSimulation, simulateStore } from './simulate-store.ts';
 import { WarmRuns } from './warm-runs.ts';
 
@@ -42,7 +38,7 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
     const directory = join(program.directory, name);
     await mkdir(directory, { recursive: true });
     await copyFile(program.path, join(directory, 'stores'));
-    const source = new URL('../../environments/simulator/native/testdata/set-store.mjs', import.meta.url);
+    const source = new URL('../../simulator/native/testdata/set-store.mjs', import.meta.url);
     await copyFile(fileURLToPath(source), join(directory, 'set-store.mjs'));
     const adapter = `import make from './set-store.mjs';\nconst store = make('append', 'right');\n${prelude}\nexport default store;`;
     await writeFile(join(directory, 'store.mjs'), adapter);

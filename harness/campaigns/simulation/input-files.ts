@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { isAbsolute, join, relative, resolve } from 'node:path';
-import type { SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
-import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { replaceJson } from '../../run-directory/series-directory.ts';
+import type { SimulationFacts } from '../../simulator/simulation-facts.ts';
 import { hashOf, regularFileStats } from './file-hash.ts';
 
 const fileName = 'inputs.json';

@@ -1,7 +1,7 @@
 // A simulated run repeats exactly only on its own CPU architecture: elsewhere, the store's binaries make other system calls.
 
 import { architectureNamed, architectureText } from '../../core/process/architectures.ts';
-import { readSimulationFacts } from '../../environments/simulator/simulation-facts.ts';
+import { readSimulationFacts } from '../../simulator/simulation-facts.ts';
 
 /** Such as `it was recorded on arm64, and this is x86-64`. Undefined for a run from this architecture, or one without simulated binaries. */
 export async function otherArchitecture(runDirectory: string): Promise<string | undefined> {

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { addedField } from '../../../checkers/history/added-calls.ts';
-import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
+import { readSimulationFacts, type SimulationFacts } from '../../simulator/simulation-facts.ts';
 import { hasSavedCalls, savedCalls } from './saved-calls.ts';
 
 const maxShown = 200;

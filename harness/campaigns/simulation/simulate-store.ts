@@ -4,20 +4,12 @@ import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { imageVersions } from '../../../docker/images/run-images.ts';
 import { checkRecording } from '../../check/check-recording.ts';
+import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { exitCodeOf, exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { rememberStart } from '../../core/started-here.ts';
-import { withAdapterOutput } from '../../environments/simulator/adapter-output.ts';
-import { isolationAdvice } from '../../environments/simulator/isolation-advice.ts';
-import {
-  type EndedSimulation,
-  launch,
-  requireSimulator,
-  type Simulation,
-  simulatorFailure,
-} from '../../environments/simulator/launch.ts';
-import { recordedSetup } from '../../environments/simulator/recorded-setup.ts';
-import { type SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { identityOf } from '../../plan/config/test-of-run.ts';
 import { faultFileText, recordedFaults } from '../../plan/faults/recorded-faults.ts';
@@ -27,14 +19,23 @@ import { systemOfConfig } from '../../plan/system-image.ts';
 import { projectVariable } from '../../plan/user-files/compose-file.ts';
 import { variablesNamedIn } from '../../plan/user-files/named-variables.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
-import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
-import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
-import { saveComposeRecord } from '../../run/run-directory/compose-record.ts';
-import { provenance } from '../../run/run-directory/provenance.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
-import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
-import { replaceJson } from '../../run/run-directory/series-directory.ts';
-import type { TestPlan } from '../../run/test-plan.ts';
+import { saveComposeRecord } from '../../run-directory/compose-record.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { provenance } from '../../run-directory/provenance.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
+import { makeRunDirectory } from '../../run-directory/run-directory.ts';
+import { replaceJson } from '../../run-directory/series-directory.ts';
+import { withAdapterOutput } from '../../simulator/adapter-output.ts';
+import { isolationAdvice } from '../../simulator/isolation-advice.ts';
+import {
+  type EndedSimulation,
+  launch,
+  requireSimulator,
+  type Simulation,
+  simulatorFailure,
+} from '../../simulator/launch.ts';
+import { recordedSetup } from '../../simulator/recorded-setup.ts';
+import type { SimulationFacts } from '../../simulator/simulation-facts.ts';
 import { type Activity, readActivity } from '../../terminal/activity-file.ts';
 import { controlRunLabel } from '../../terminal/run-status.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';

@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { doubtsOf } from '../../../checkers/actions/doubts.ts';
 import { actions } from '../../../checkers/actions/steps.ts';
+import { controlTiming, needsControl, takeControl, unfinishedControl } from '../../controller/control-run.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { adds } from '../../facts/additions.ts';
+import { type Control } from '../../facts/recorded-facts.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
-import { adds } from '../../run/additions.ts';
-import { controlTiming, needsControl, takeControl, unfinishedControl } from '../../run/control-run.ts';
-import { readSavedExcused, readSavedRun, type SavedRun } from '../../run/run-directory/read-run.ts';
-import { judgedRun } from '../../run/verdict/check-run.ts';
-import { type Control } from '../../run/verdict/recorded-facts.ts';
+import { readSavedExcused, readSavedRun, type SavedRun } from '../../run-directory/read-run.ts';
+import { judgedRun } from '../../verdict/check-run.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';
 
 /** Simulates a test in a directory under `out`, and resolves to that directory. */

@@ -3,10 +3,10 @@
 import { unpackImage } from '../../../docker/unpack/image-cache.ts';
 import type { NodeSoftware } from '../../core/environment.ts';
 import type { UnpackedImage } from '../../core/images/image-config.ts';
-import { recordedSetup } from '../../environments/simulator/recorded-setup.ts';
-import type { SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { systemOfConfig } from '../../plan/system-image.ts';
+import { recordedSetup } from '../../simulator/recorded-setup.ts';
+import type { SimulationFacts } from '../../simulator/simulation-facts.ts';
 
 type ImageDigests = NonNullable<SimulationFacts['images']>;
 

@@ -7,10 +7,10 @@ import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
-import { useRecordedSetup } from '../../environments/simulator/recorded-setup.ts';
-import { readSimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
+import { useRecordedSetup } from '../../simulator/recorded-setup.ts';
+import { readSimulationFacts } from '../../simulator/simulation-facts.ts';
 
 /** In the directory of a simulated run with `--faults`: a copy of the recording. */
 export const replayedFaultsFile = 'replayed-faults.json';

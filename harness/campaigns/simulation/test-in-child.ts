@@ -3,16 +3,16 @@
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import type { RunOptions } from '../../api/run.ts';
+import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { loaderFlags } from '../../core/process/project-loader.ts';
 import { childCommandPath } from '../../core/process/script-path.ts';
 import { runNameVariable } from '../../core/run-name.ts';
 import { parseSavedConfig } from '../../plan/config/saved-config.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import type { TestRun } from '../../run/finished-run.ts';
-import type { TestPlan } from '../../run/test-plan.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 import { printedResults } from '../runner/printed-results.ts';
 import { checkSimulation } from './simulate-store.ts';
 

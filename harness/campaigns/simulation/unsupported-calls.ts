@@ -1,7 +1,7 @@
 // Tells the user about system calls that failed only because the simulator lacks them.
 
-import type { UnsupportedCall } from '../../environments/simulator/simulation-facts.ts';
-import type { HarnessProblem } from '../../run/finished-run.ts';
+import type { HarnessProblem } from '../../api/run.ts';
+import type { UnsupportedCall } from '../../simulator/simulation-facts.ts';
 
 /** Undefined if there were no such calls. */
 export function unsupportedCallsNote(all: readonly UnsupportedCall[]): string | undefined {

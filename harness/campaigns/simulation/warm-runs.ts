@@ -1,8 +1,8 @@
 // Simulates many tests of one store with warm controllers, as long as that gives the same runs as cold ones.
 
 import { EnvironmentError } from '../../core/errors.ts';
-import { stopWarmSimulators } from '../../environments/simulator/warm-simulators.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { stopWarmSimulators } from '../../simulator/warm-simulators.ts';
 import { type Rerun, rerunCold, simulateTraced, type TracedSimulation } from './reruns.ts';
 import type { StoreSimulation } from './simulate-store.ts';
 

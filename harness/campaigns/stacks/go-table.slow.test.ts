@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { testsNeed } from '../../../cluster/built-in/scenarios/process-node.fixture.ts';
-import { goCompilers } from '../../environments/simulator/go-versions.fixture.ts';
+import { goCompilers } from '../../simulator/go-versions.fixture.ts';
 import { ElfFile } from './elf-file.ts';
 import { GoTable } from './go-table.ts';
 

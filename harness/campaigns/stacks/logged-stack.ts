@@ -4,7 +4,7 @@ import type { UnexpectedExit } from '../../core/environment.ts';
 import { exceptionOf } from '../../core/process/crash-site.ts';
 import { type LoggedFrame, pythonFrames } from '../../core/process/fatal-exception.ts';
 import { isApplicationFrame, isRuntimeFrame } from '../../core/process/library-frames.ts';
-import type { Frame } from '../../run/observers/explanation.ts';
+import type { Frame } from '../../run-directory/explanation.ts';
 import { withSource } from './source-lines.ts';
 
 const maxFrames = 32;

@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
-import type { Frame } from '../../run/observers/explanation.ts';
+import type { Frame } from '../../run-directory/explanation.ts';
 import type { Capture, FunctionEntry, Journal, Program } from '../inspection/journal.ts';
 import type { ElfFile } from './elf-file.ts';
 import { type NativeFrame, queryGdb } from './gdb.ts';

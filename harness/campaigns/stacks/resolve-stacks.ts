@@ -1,6 +1,6 @@
 // Resolves the stacks of all programs in a replay, which may differ from node to node.
 
-import type { Frame } from '../../run/observers/explanation.ts';
+import type { Frame } from '../../run-directory/explanation.ts';
 import type { Capture, FunctionEntry, Journal, TaskEvent } from '../inspection/journal.ts';
 import { withSource } from './source-lines.ts';
 import { loadSymbols, type Symbols } from './symbols.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { Frame } from '../../run/observers/explanation.ts';
+import type { Frame } from '../../run-directory/explanation.ts';
 
 const sourceFile = /\.(?:go|rs|zig|py|java|rb|php|[cm]?[jt]s|[ch](?:c|h|pp|xx)?)$/;
 const maxLineLength = 200;

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import type { Frame } from '../../run/observers/explanation.ts';
+import type { Frame } from '../../run-directory/explanation.ts';
 import {
   type Capture,
   copyName,

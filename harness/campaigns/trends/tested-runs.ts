@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { parseJson } from '../../../checkers/json.ts';
 import { readMany } from '../../core/read-many.ts';
-import { listGateRuns, listRuns, type RunListing } from '../../run/run-directory/list-runs.ts';
+import { listGateRuns, listRuns, type RunListing } from '../../run-directory/list-runs.ts';
 
 const named = v.looseObject({ name: v.string() });
 

@@ -4,7 +4,7 @@ import { plural } from '../../../checkers/plural.ts';
 import { firstClauseOf } from '../../../reports/model/sentence-parts.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { withChanges } from '../../run/run-directory/provenance.ts';
+import { withChanges } from '../../run-directory/provenance.ts';
 import { medianOf } from '../scorecard/measured-values.ts';
 import { type BaselineSpread, medianRange } from '../scorecard/spread.ts';
 import { type Measure, measures } from './measures.ts';

@@ -1,7 +1,7 @@
 // Counts the faults of a rerun as its report will: a storm's strikes count, and the storm does not.
 
 import { plural } from '../../../checkers/plural.ts';
-import { parseConditions, startStorm } from '../../run/nemesis/storm/conditions.ts';
+import { parseConditions, startStorm } from '../../facts/storm-conditions.ts';
 import type { Injection } from './exact/schedule.ts';
 
 export function countFaults(injections: readonly Injection[]): number {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
-import { faultBands } from '../../run/nemesis/registry.ts';
+import { faultBands } from '../../nemesis/registry.ts';
 import { type FaultFreeReruns, faultNeedText } from './fault-need.ts';
 
 const value = { status: 'applied', evidence: { targets: ['n1'] } };

@@ -3,7 +3,7 @@
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 import { occurredAt, type RunViolation } from '../runner/run-violation.ts';
 
 /** The reruns without any fault that did not have the violation. */

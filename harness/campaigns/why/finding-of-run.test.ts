@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { runOf, staleRun } from '../../../reports/testdata/synthetic-run.ts';
-import { faultBands } from '../../run/nemesis/registry.ts';
+import { faultBands } from '../../nemesis/registry.ts';
 import { faultsOfViolation, hasViolationOf } from './finding-of-run.ts';
 
 const ms = 1_000_000;

@@ -7,6 +7,7 @@ import { causeSentence, faultsSentence } from '../../../reports/model/cause-sent
 import { wrongResultAt } from '../../../reports/model/operation-steps.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
+import { adds } from '../../facts/additions.ts';
 import { versionOfRun } from '../../plan/additions/recorded-version.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { type FaultRecording, faultRecording } from '../../plan/faults/fault-recording.ts';
@@ -14,9 +15,8 @@ import { aimedAtRoles } from '../../plan/faults/fault-roles.ts';
 import { findingFormat, type KeptFinding } from '../../plan/faults/saved-finding.ts';
 import { recordedUntil } from '../../plan/faults/shorter-recording.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
-import { adds } from '../../run/additions.ts';
-import type { TestRun } from '../../run/finished-run.ts';
-import { namesWrongResult } from '../../run/verdict/signatures.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { namesWrongResult } from '../../verdict/signatures.ts';
 import {
   isWrongResult,
   type RunOutcome,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { htmlReport } from '../../../reports/html/html-report.ts';
 import { staleRun, validRun } from '../../../reports/testdata/synthetic-run.ts';
-import { explanationFile, minimizedFile, readMinimized } from '../../run/observers/explanation.ts';
+import { explanationFile, minimizedFile, readMinimized } from '../../run-directory/explanation.ts';
 import { linkCause } from './link-cause.ts';
 
 const explanation =

@@ -3,9 +3,9 @@
 import { realpath } from 'node:fs/promises';
 import { relative } from 'node:path';
 import { htmlReport } from '../../../reports/html/html-report.ts';
-import type { TestRun } from '../../run/finished-run.ts';
-import { type Minimized, minimizedFile, readExplanation } from '../../run/observers/explanation.ts';
-import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
+import { type Minimized, minimizedFile, readExplanation } from '../../run-directory/explanation.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { openRunDirectory } from '../../run-directory/run-directory.ts';
 
 export interface OriginalRun {
   readonly directory: string;

@@ -4,17 +4,17 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
 import { writeReports } from '../../check/write-reports.ts';
-import { readSimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { findingText, type KeptFinding } from '../../plan/faults/saved-finding.ts';
-import type { TestRun } from '../../run/finished-run.ts';
 import {
   type Evidence,
   type Explanation,
   explanationFile,
   noEvidence,
-} from '../../run/observers/explanation.ts';
-import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
+} from '../../run-directory/explanation.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { openRunDirectory } from '../../run-directory/run-directory.ts';
+import { readSimulationFacts } from '../../simulator/simulation-facts.ts';
 import { collectEvidence } from '../evidence/collect-evidence.ts';
 import { electionSteps } from '../evidence/election-steps.ts';
 import { withLogEvidence } from '../evidence/log-evidence.ts';

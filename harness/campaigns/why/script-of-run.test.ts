@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
-import { faultBands } from '../../run/nemesis/registry.ts';
+import { faultBands } from '../../nemesis/registry.ts';
 import { scriptOfRun } from './script-of-run.ts';
 
 const ms = 1_000_000;

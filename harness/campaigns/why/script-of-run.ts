@@ -6,13 +6,13 @@ import type { History } from '../../../checkers/history/history.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { writersOf } from '../../../reports/model/open-writers.ts';
+import { adds } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 import {
   type FaultRecording,
   nemesisValues,
   type RecordedOperation,
 } from '../../plan/faults/fault-recording.ts';
-import { adds } from '../../run/additions.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
 import { recordedCalls } from '../fuzz/register/shrink/recorded-scenario.ts';
 
 /** When the first operation starts, leaving time to connect. */

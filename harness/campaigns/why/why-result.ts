@@ -1,7 +1,7 @@
 // What `faultline why --json` prints.
 
-import { type Explanation, readExplanation } from '../../run/observers/explanation.ts';
-import { locationOf, type ResultLocation } from '../../run/run-directory/result-location.ts';
+import { type Explanation, readExplanation } from '../../run-directory/explanation.ts';
+import { locationOf, type ResultLocation } from '../../run-directory/result-location.ts';
 
 /** The location is that of the minimized run, or else of the original one. A trial of the built-in register has `file` instead. */
 export interface WhyResult extends Partial<ResultLocation> {

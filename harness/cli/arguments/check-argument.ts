@@ -24,7 +24,7 @@ import { requireLevel } from '../../plan/checks/require-level.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
 import { inputName } from '../../plan/flags/input-name.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import type { CheckerFlags } from './checker-flags.ts';
 

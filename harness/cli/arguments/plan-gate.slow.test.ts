@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { commandDirectory } from '../end-to-end/tool-in-process.fixture.ts';
 
 it('a gate passes its flags on to the campaign, and names those that it cannot', async () => {

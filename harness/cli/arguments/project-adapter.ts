@@ -5,8 +5,8 @@ import { fuzzOptionsOf } from '../../campaigns/gate/fuzz-config.ts';
 import type { GateConfig } from '../../campaigns/gate/gate-config.ts';
 import { untestedProjectWarning } from '../../campaigns/gate/untested-project.ts';
 import { defined } from '../../core/defined.ts';
-import { simulationDirectory } from '../../environments/simulator/commands.ts';
 import { adapterHere, isUnrelatedModule } from '../../plan/user-files/system-file.ts';
+import { simulationDirectory } from '../../simulator/commands.ts';
 
 /** The flags that test the system of a config file's `fuzz` entry. Throws UsageError. */
 export function fuzzedSystemFlags(

@@ -6,7 +6,7 @@ import type { Environment, Node } from '../../core/environment.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { linksOf } from '../../core/links.ts';
 import type { Administration, RoleSystem } from '../../core/system.ts';
-import { isolateOne } from '../../run/nemesis/network/grudges.ts';
+import { isolateOne } from '../../nemesis/network/grudges.ts';
 import type { ClusterAction } from '../arguments/cluster-arguments.ts';
 
 const actionTimeoutMs = 30_000;

@@ -4,8 +4,8 @@
 import { resolve } from 'node:path';
 import { socketTransport } from '../../../cluster/built-in/client/http-connection.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { eventually, send, stateOf } from '../../core/process/os-process.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 import { print } from '../../terminal/runnable-commands.ts';
 import { type ClusterArguments, clusterAction } from '../arguments/cluster-arguments.ts';
 import { clusterIn } from './cluster-file.ts';

@@ -5,7 +5,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
-import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { replaceJson } from '../../run-directory/series-directory.ts';
 
 interface RunningCluster {
   readonly owner: ProcessIdentity;

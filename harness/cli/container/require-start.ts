@@ -12,9 +12,9 @@ import { servedWorkloads } from '../../campaigns/gate/plan-tests.ts';
 import { printedResults } from '../../campaigns/runner/printed-results.ts';
 import { defined } from '../../core/defined.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 import { RanElsewhere } from './ran-elsewhere.ts';
 import type { SimulatedStore } from './simulate-somewhere.ts';
 

@@ -5,11 +5,11 @@ import { defined } from '../../core/defined.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { handover } from '../../core/handover.ts';
-import { simulationDirectory } from '../../environments/simulator/commands.ts';
-import { whyNoSimulator } from '../../environments/simulator/launch.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { isOfRunningNodes } from '../../plan/running-cluster.ts';
 import { hasImage } from '../../plan/system-image.ts';
+import { simulationDirectory } from '../../simulator/commands.ts';
+import { whyNoSimulator } from '../../simulator/launch.ts';
 import { RanElsewhere } from './ran-elsewhere.ts';
 
 export type SimulatedStore = Pick<SavedConfig, 'system' | 'image' | 'nodes' | 'settings' | 'startTimeoutMs'>;

@@ -4,19 +4,19 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { expectConformance } from '../../environments/simulator/native/conformance.fixture.ts';
-import type { SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { expectConformance } from '../../simulator/native/conformance.fixture.ts';
+import type { SimulationFacts } from '../../simulator/simulation-facts.ts';
 import { describeGuest, type Guest, guestTimeoutMs, startGuest } from './guest.fixture.ts';
 
 const installed = '~/project/node_modules/faultline/dist/harness';
-const simulator = `${installed}/environments/simulator/arm64/faultline-simulator`;
+const simulator = `${installed}/simulator/arm64/faultline-simulator`;
 const clock = `${installed}/core/clock-skew/arm64/faultline-clock`;
 
 const programs = {
-  conformance: 'environments/simulator/native/testdata/conformance.c',
-  calls: 'environments/simulator/native/testdata/calls.c',
+  conformance: 'simulator/native/testdata/conformance.c',
+  calls: 'simulator/native/testdata/calls.c',
   clocks: 'core/clock-skew/testdata/clocks.c',
 };
 

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { testsNeed } from '../../../cluster/built-in/scenarios/process-node.fixture.ts';
-import { beginsAs, readSection, sessionsOf } from '../../documents.fixture.ts';
-import { isSupported } from '../../environments/simulator/simulator-binary.ts';
-import { exitCodeOf } from '../../examples.fixture.ts';
-import { installPackage } from '../../package.fixture.ts';
+import { beginsAs, readSection, sessionsOf } from '../../repository/documents.fixture.ts';
+import { exitCodeOf } from '../../repository/examples.fixture.ts';
+import { installPackage } from '../../repository/package.fixture.ts';
+import { isSupported } from '../../simulator/simulator-binary.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 const guide = readSection('docs/reports.md#find-the-cause');

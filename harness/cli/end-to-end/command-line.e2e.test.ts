@@ -4,7 +4,7 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { type CommandDirectory, commandDirectory } from './tool-in-process.fixture.ts';
 

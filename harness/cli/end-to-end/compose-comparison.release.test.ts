@@ -8,7 +8,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { runCompose } from '../../../docker/compose/compose-command.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { root } from '../../documents.fixture.ts';
+import { root } from '../../repository/documents.fixture.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { patient } from './real-time.fixture.ts';
 

@@ -3,9 +3,9 @@
 
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { dockerEnvironment } from '../../../docker/provider.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import type { Diagnosis } from '../../doctor/doctor.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import { faultDescriptions } from '../../run/nemesis/registry.ts';
+import { faultDescriptions } from '../../nemesis/registry.ts';
 import { listLeftovers, loadImages, shareStores, stores } from './current-linux.fixture.ts';
 import { describeGuest, type Guest, guestTimeoutMs, startGuest } from './guest.fixture.ts';
 

@@ -3,7 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 it('an adapter that imports a globally installed Faultline is tested without a deprecation warning', async () => {

@@ -8,9 +8,9 @@ import { describe, expect, it } from 'vitest';
 import { signatureOf, violationsOf } from '../../campaigns/runner/attempt.ts';
 import { readCheckedRun } from '../../campaigns/runner/read-checked-run.ts';
 import { changeRun } from '../../campaigns/simulation/simulate-store.ts';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
-import { takeControl } from '../../run/control-run.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { takeControl } from '../../controller/control-run.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 

@@ -8,8 +8,8 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureToolbox } from '../../../docker/images/image.ts';
-import { applyDiff, beginsAs, readSection, sessionsOf } from '../../documents.fixture.ts';
-import { installPackage, installTimeoutMs } from '../../package.fixture.ts';
+import { applyDiff, beginsAs, readSection, sessionsOf } from '../../repository/documents.fixture.ts';
+import { installPackage, installTimeoutMs } from '../../repository/package.fixture.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 const isSkipped = await lacksCompose('the Compose guide');

@@ -10,8 +10,8 @@ import type { Engine } from '../../../docker/engine/engine.ts';
 import { runLabel } from '../../../docker/engine/labels.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureImage } from '../../../docker/images/image.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 import { eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { eachFaultOnce, patient, threeNodes } from './real-time.fixture.ts';
 

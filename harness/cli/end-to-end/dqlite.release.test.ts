@@ -1,8 +1,8 @@
 // Provokes dqlite's documented stale read in the simulator. Random faults can take many minutes to hit its window.
 
 import { expect, it } from 'vitest';
-import { isSupported } from '../../environments/simulator/simulator-binary.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { isSupported } from '../../simulator/simulator-binary.ts';
 import { isInstalled, workplace } from './compiled-tool.fixture.ts';
 
 const isNightly = process.env['FAULTLINE_LONG'] === '1';

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 

@@ -1,8 +1,8 @@
 // What a run says about failovers, healthy majorities and lost writes, with a small store that has a fixed leader.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 

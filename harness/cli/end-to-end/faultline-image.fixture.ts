@@ -1,6 +1,6 @@
 // The manual's command for fuzzing in Faultline's container, and a project for it.
 
-import { readSection } from '../../documents.fixture.ts';
+import { readSection } from '../../repository/documents.fixture.ts';
 import { fileStoreAdapter, scratchDockerfile } from './store-images.fixture.ts';
 
 export function documentedFuzzCommand(): string {

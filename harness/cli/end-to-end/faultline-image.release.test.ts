@@ -6,9 +6,9 @@ import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { root } from '../../documents.fixture.ts';
-import { containerOptions } from '../../environments/simulator/isolation-advice.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { root } from '../../repository/documents.fixture.ts';
+import { containerOptions } from '../../simulator/isolation-advice.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 import { documentedFuzzCommand, unsyncedImageFiles } from './faultline-image.fixture.ts';
 

@@ -7,9 +7,9 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { falseClaims } from '../../campaigns/evidence/check-claims.fixture.ts';
 import { Inspector, savedPlanFromHere } from '../../campaigns/inspection/inspector.ts';
-import { isSupported } from '../../environments/simulator/simulator-binary.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import { readExplanation } from '../../run/observers/explanation.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { readExplanation } from '../../run-directory/explanation.ts';
+import { isSupported } from '../../simulator/simulator-binary.ts';
 import { isInstalled, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const canRun = isSupported(process) && ['go', 'gcc', 'gdb'].every(isInstalled);

@@ -5,8 +5,8 @@ import { chmod, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { patient } from './real-time.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 

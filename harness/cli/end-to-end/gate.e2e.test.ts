@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Gate } from '../../campaigns/gate/gate.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { root } from '../../documents.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { root } from '../../repository/documents.fixture.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 

@@ -5,7 +5,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
 import type { GatePlan } from '../../campaigns/gate/reports/gate-plan.ts';
-import type { ResultLocation } from '../../run/run-directory/result-location.ts';
+import type { ResultLocation } from '../../run-directory/result-location.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 const words = (line: string): string[] => line.split(' ');

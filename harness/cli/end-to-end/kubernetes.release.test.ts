@@ -4,8 +4,8 @@ import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readPages } from '../../documents.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { readPages } from '../../repository/documents.fixture.ts';
 import { longTestTool } from './engines.fixture.ts';
 import { etcdManifest, startCluster, type TestCluster } from './kubernetes.fixture.ts';
 

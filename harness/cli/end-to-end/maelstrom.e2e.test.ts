@@ -3,7 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { processesIn, repeatable, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { patient } from './real-time.fixture.ts';
 

@@ -4,7 +4,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { patient } from './real-time.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { eachFaultOnce, patient, threeNodes } from './real-time.fixture.ts';
 

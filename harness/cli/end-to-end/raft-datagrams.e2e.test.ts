@@ -3,8 +3,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
-import { readRaftRecording } from '../../run/raft/recording-file.ts';
+import { readRaftRecording } from '../../run-directory/raft/recording-file.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 /** n1 asks for a vote on each of two ports, and then keeps sending appends of two terms. */

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { isSupported } from '../../environments/simulator/simulator-binary.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { isSupported } from '../../simulator/simulator-binary.ts';
 import { isInstalled, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const canRun = isSupported(process) && isInstalled('go');

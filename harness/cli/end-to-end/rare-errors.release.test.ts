@@ -4,8 +4,8 @@ import { cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { TrialLine } from '../../campaigns/fuzz/trial-line.ts';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 /** Its time is up before the first trial has ended. */

@@ -5,9 +5,9 @@ import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { exitCodes } from '../../core/exit-codes.ts';
 import * as library from '../../library.ts';
 import { recordedFaults } from '../../plan/faults/recorded-faults.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 import { type CommandDirectory, commandDirectory } from './tool-in-process.fixture.ts';
 
 const exported = `

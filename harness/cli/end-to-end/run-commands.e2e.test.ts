@@ -3,8 +3,8 @@
 import { mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { exitCodes } from '../../run/exit-codes.ts';
-import { latestRun, listRuns } from '../../run/run-directory/list-runs.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { latestRun, listRuns } from '../../run-directory/list-runs.ts';
 import { type CommandDirectory, commandDirectory } from './tool-in-process.fixture.ts';
 
 let place: CommandDirectory;

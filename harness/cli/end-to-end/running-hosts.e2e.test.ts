@@ -5,8 +5,8 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 import { eachFaultOnce, untilViolation } from './real-time.fixture.ts';
 

@@ -6,10 +6,10 @@ import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SimulatedTrials } from '../../campaigns/fuzz/store/simulated-trials.ts';
 import { runStoreTrial } from '../../campaigns/fuzz/store/store-trial.ts';
-import { insideVariable } from '../../environments/simulator/commands.ts';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
+import { insideVariable } from '../../simulator/commands.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import type { Activity } from '../../terminal/activity-file.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
 

@@ -6,10 +6,10 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { keptTests } from '../../campaigns/fuzz/store/kept-seeds.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { invokedFaultCalls, withFaultCalls } from '../../plan/faults/variations.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 

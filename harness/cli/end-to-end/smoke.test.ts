@@ -3,7 +3,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { processesIn, workplace } from './compiled-tool.fixture.ts';
 import { eachFaultOnce, threeNodes } from './real-time.fixture.ts';
 

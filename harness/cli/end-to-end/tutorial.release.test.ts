@@ -4,6 +4,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { isWithin, sizeOf } from '../../campaigns/why/exact/run-size.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import {
   applyDiff,
   beginsAs,
@@ -11,12 +12,11 @@ import {
   readPage,
   readSection,
   sessionsOf,
-} from '../../documents.fixture.ts';
-import { isSupported } from '../../environments/simulator/simulator-binary.ts';
-import { exitCodeOf, runCommand } from '../../examples.fixture.ts';
-import { installPackage, installTimeoutMs } from '../../package.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
+} from '../../repository/documents.fixture.ts';
+import { exitCodeOf, runCommand } from '../../repository/examples.fixture.ts';
+import { installPackage, installTimeoutMs } from '../../repository/package.fixture.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
+import { isSupported } from '../../simulator/simulator-binary.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 const canRun = isSupported(process);

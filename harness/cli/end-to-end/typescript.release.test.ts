@@ -4,10 +4,10 @@ import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, expect, it } from 'vitest';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { root } from '../../documents.fixture.ts';
-import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { root } from '../../repository/documents.fixture.ts';
+import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 const place = await workplace();

@@ -4,12 +4,12 @@
 import { cp, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { simulatedTest } from '../../campaigns/simulation/simulated-test.ts';
-import { stopWarmSimulators } from '../../environments/simulator/warm-simulators.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { testSyntax } from '../../plan/flags/test-options.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { configFromFlags } from '../../plan/settings/config-flags.ts';
 import { reloadUserFiles } from '../../plan/user-files/user-file.ts';
+import { stopWarmSimulators } from '../../simulator/warm-simulators.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { type Printed, printedBy } from './tool-in-process.fixture.ts';
 

@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 import { configFile } from '../../templates/config-file.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 

@@ -2,7 +2,7 @@
 
 import { excuseCells, excuseColumns } from '../../../reports/model/excuse-texts.ts';
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
-import { excuses } from '../../run/verdict/excuses.ts';
+import { excuses } from '../../verdict/excuses/excuses.ts';
 import { nameSection } from './name-section.ts';
 
 const introduction =

@@ -1,8 +1,8 @@
 // What `--help` and `--help-all` print: the commands, or the examples and flags of one command.
 
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
+import { exitCodeMeanings } from '../../core/exit-codes.ts';
 import type { Flag, Flags } from '../../plan/flags/flag.ts';
-import { exitCodeMeanings } from '../../run/exit-codes.ts';
 import { runnable, wrappedProse } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';
 import { type Command, commandGroups, commands } from '../commands.ts';

@@ -4,8 +4,8 @@ import { models } from '../../../checkers/objects/registry.ts';
 import { mutants } from '../../../cluster/built-in/mutants/catalogue.ts';
 import { systems } from '../../../cluster/systems/registry.ts';
 import { allWorkloads } from '../../../workloads/registry.ts';
+import { faultDescriptions, faultSets } from '../../nemesis/registry.ts';
 import { environments } from '../../plan/environments.ts';
-import { faultDescriptions, faultSets } from '../../run/nemesis/registry.ts';
 import type { ListName } from '../commands.ts';
 
 export interface NameList {

@@ -3,8 +3,8 @@ import { dirname, join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { systems } from '../../../cluster/systems/registry.ts';
 import { findAdapters } from '../../campaigns/gate/find-adapters.ts';
-import { root } from '../../documents.fixture.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { root } from '../../repository/documents.fixture.ts';
 import { commandDirectory } from '../end-to-end/tool-in-process.fixture.ts';
 import { configPath, refuseOwnRegister, storeForWorkflow } from './project-config.ts';
 

@@ -2,11 +2,11 @@
 
 import { spawnSync } from 'node:child_process';
 import { liveness } from '../../../checkers/faults/liveness.ts';
+import type { RunState } from '../../controller/state/run-state.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { stoppedSimulation } from '../../core/process/register-node-place.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import type { RunState } from '../../run/run-state.ts';
-import { watchSimulatedNodes } from '../../run/stuck-code/watch-stuck-code.ts';
+import { watchSimulatedNodes } from '../../core/stuck-code/watch-stuck-code.ts';
 import type { Progress } from '../../terminal/progress.ts';
 
 export function convictStuckNodes(state: RunState, display: Progress, isJson: boolean): void {

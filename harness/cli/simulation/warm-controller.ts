@@ -1,9 +1,9 @@
 // The controller of a warm simulator: runs one `faultline test` after another, as the simulator hands them over.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { sendCommand, servingVariable } from '../../environments/simulator/commands.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { reloadUserFiles } from '../../plan/user-files/user-file.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { sendCommand, servingVariable } from '../../simulator/commands.ts';
 import { parse } from '../parse.ts';
 
 /** Simulated time in which the timeouts and connections of a finished run expire. */

@@ -24,7 +24,7 @@ export function wholeFlag(flag: string, text: string, min = 1): number {
   throw new UsageError(`--${flag} must be an integer of at least ${min}, but got ${text || 'nothing'}`);
 }
 
-/** The usage exit code of harness/run/exit-codes.ts, which this directory may not import. */
+/** The usage exit code of harness/core/exit-codes.ts, which this directory may not import. */
 const usageExitCode = 254;
 
 /** Prints a UsageError as one line on stderr and sets the exit code. Other errors are bugs and keep their stack. */

@@ -7,10 +7,10 @@ import { Stream } from '../../core/random.ts';
 import type { System } from '../../core/system.ts';
 import { systemDefaults } from '../../core/system-defaults.ts';
 import { realTime } from '../../core/time/run-time.ts';
-import type { FaultOutcome } from '../../run/nemesis/nemesis.ts';
-import { linkRules } from '../../run/nemesis/network/link-rules.ts';
-import { nodeStates } from '../../run/nemesis/process/node-states.ts';
-import { makeFault, needsOfRunning, whyExcluded } from '../../run/nemesis/registry.ts';
+import type { FaultOutcome } from '../../nemesis/nemesis.ts';
+import { linkRules } from '../../nemesis/network/link-rules.ts';
+import { nodeStates } from '../../nemesis/process/node-states.ts';
+import { makeFault, needsOfRunning, whyExcluded } from '../../nemesis/registry.ts';
 import { attachedSystem } from './attached-system.ts';
 
 export interface Injection {

@@ -1,7 +1,7 @@
 // What faults would change in a running cluster, in words.
 
 import type { NodeName } from '../../core/environment.ts';
-import { faultTraits } from '../../run/nemesis/registry.ts';
+import { faultTraits } from '../../nemesis/registry.ts';
 
 /** A line for each fault. `nodes`: those that it may hit. */
 export function plannedChanges(faults: readonly string[], nodes: readonly NodeName[]): readonly string[] {

@@ -1,6 +1,6 @@
 // What `--dry-run` says about a test's additions. Pure.
 
-import type { PlannedAdditions } from '../../run/additions.ts';
+import type { PlannedAdditions } from '../../facts/additions.ts';
 import { additions } from './table.ts';
 
 export function describeAdditions(plan: PlannedAdditions): readonly string[] {

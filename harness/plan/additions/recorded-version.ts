@@ -1,7 +1,7 @@
 // Gives a test that is repeated the additions with which it was recorded.
 
-import type { TestVersion } from '../../run/additions.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
+import type { TestVersion } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 import type { TestConfig } from '../config/test-config.ts';
 import { isBuiltIn } from '../environments.ts';
 import { versionOfReleasedRun } from '../released/saved-versions.ts';

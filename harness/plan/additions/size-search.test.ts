@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Op } from '../../../checkers/history/operation.ts';
-import { sizesClause } from '../../run/large-values/large-calls.ts';
-import { isLargeKey, valueBytesOf } from '../../run/large-values/large-keys.ts';
-import { judgedRun } from '../../run/verdict/check-run.ts';
-import { judgeLargeValues } from '../../run/verdict/judge-large-values.ts';
+import { sizesClause } from '../../facts/large-values/large-calls.ts';
+import { isLargeKey, valueBytesOf } from '../../facts/large-values/large-keys.ts';
+import { judgedRun } from '../../verdict/check-run.ts';
+import { judgeLargeValues } from '../../verdict/checks/judge-large-values.ts';
 import { historyUnder, planWith } from './planned-calls.fixture.ts';
 
 const largeValueBytes = 409_600;

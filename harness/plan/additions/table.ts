@@ -4,11 +4,11 @@
 // sized for the test. A check that only reads the record needs none.
 
 import { actions } from '../../../checkers/actions/steps.ts';
+import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { findVersion, pinnedVersions } from '../../core/pinned-versions.ts';
 import type { System } from '../../core/system.ts';
-import type { AdditionName, PlannedAdditions, TestVersion } from '../../run/additions.ts';
-import { hasConsensusChecks } from '../../run/raft/raft-roles.ts';
-import type { TestPlan } from '../../run/test-plan.ts';
+import type { AdditionName, PlannedAdditions, TestVersion } from '../../facts/additions.ts';
+import { hasConsensusChecks } from '../../facts/raft-roles.ts';
 import type { ResolvedConfig, TestConfig } from '../config/test-config.ts';
 import { hadNoFailover, unpinnedVersionOf } from '../released/unpinned-tests.ts';
 

@@ -3,7 +3,7 @@
 import { UsageError } from '../../core/errors.ts';
 import { findNewerPin, findVersion, type PinAlias } from '../../core/pinned-versions.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import type { TestVersion } from '../../run/additions.ts';
+import type { TestVersion } from '../../facts/additions.ts';
 import { keywords, oneOf, type ValueType } from '../settings/value-types.ts';
 import { additionNames, additions, testVersions } from './table.ts';
 

@@ -6,8 +6,8 @@ import { type CheckerSpec, findingKinds } from '../../../checkers/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { assertionPrefix } from '../../run/assertions/assertions.ts';
-import { invariantNames } from '../../run/status/invariants.ts';
+import { assertionPrefix } from '../../facts/assertions.ts';
+import { invariantNames } from '../../verdict/status/invariants.ts';
 
 const runKinds: readonly string[] = [...new Set([liveness, ...invariantNames, ...raftRuleNames])];
 

@@ -3,7 +3,7 @@
 import { runInNewContext } from 'node:vm';
 import type { Budget, Checker, CheckResult } from '../../../checkers/checker.ts';
 import { awaiting } from '../../core/process/exit-guard.ts';
-import { simulationDirectory } from '../../environments/simulator/commands.ts';
+import { simulationDirectory } from '../../simulator/commands.ts';
 import { settings } from '../settings/settings.ts';
 import { userCodeTimeoutMs } from '../user-files/user-file.ts';
 

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { isQuick } from '../../../checkers/sample-size.fixture.ts';
-import { readSavedRun } from '../../run/run-directory/read-run.ts';
-import { runTest } from '../../run/run-test.ts';
+import { runTest } from '../../controller/run-test.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
 import { planTest } from '../plan-test.ts';
 import { requireLevel } from './require-level.ts';
 

@@ -11,13 +11,13 @@ import { casRegister } from '../../../checkers/objects/register/cas-register-mod
 import type { CheckerSpec } from '../../../checkers/registry.ts';
 import { checkRecording } from '../../check/check-recording.ts';
 import { writeReports } from '../../check/write-reports.ts';
+import { limit } from '../../generator/order.ts';
+import { fromFunction } from '../../generator/sources.ts';
+import { onClients } from '../../generator/threads.ts';
+import { delay } from '../../generator/timing.ts';
 import { run } from '../../library.ts';
-import type { TestRun } from '../../run/finished-run.ts';
-import { limit } from '../../run/generator/order.ts';
-import { fromFunction } from '../../run/generator/sources.ts';
-import { onClients } from '../../run/generator/threads.ts';
-import { delay } from '../../run/generator/timing.ts';
-import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { openRunDirectory } from '../../run-directory/run-directory.ts';
 
 let out: string;
 

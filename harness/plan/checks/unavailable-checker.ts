@@ -7,8 +7,8 @@ import type { Checker, CheckResult } from '../../../checkers/checker.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { modelNamed } from '../../../checkers/objects/registry.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
-import type { Verdict } from '../../run/finished-run.ts';
-import type { SavedRun } from '../../run/run-directory/read-run.ts';
+import type { SavedRun } from '../../run-directory/read-run.ts';
+import type { Verdict } from '../../verdict/ending.ts';
 import { whyNotRunAgain } from '../user-files/custom-checker.ts';
 
 export interface UnavailableChecker {

@@ -1,8 +1,8 @@
 // The schema of a config: unknown members and values of the wrong type are rejected.
 
+import type { RunOptions } from '../../controller/state/run-state.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
-import type { RunOptions } from '../../run/run-state.ts';
 import { durationMs, isDuration } from '../flags/duration.ts';
 import type { OptionTable } from '../settings/setting.ts';
 import { runningSettings, settings } from '../settings/settings.ts';

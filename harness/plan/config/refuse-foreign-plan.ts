@@ -5,7 +5,7 @@ import { readdir } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { wasStartedHere } from '../../core/started-here.ts';
-import { realPathIn } from '../../run/run-directory/file-in-directory.ts';
+import { realPathIn } from '../../run-directory/file-in-directory.ts';
 import type { Flag } from '../flags/flag.ts';
 import { testOptions } from '../flags/test-options.ts';
 import { isOfRunningNodes } from '../running-cluster.ts';

@@ -1,7 +1,7 @@
 // The description of a test, with its defaults and its validation. The members come from the settings table.
 
 import type { WorkloadSize } from '../../../workloads/registry.ts';
-import type { Workload } from '../../run/workload.ts';
+import type { Workload } from '../../generator/workload.ts';
 import type { ConfigOf, Setting, SettingTable, ValueOf } from '../settings/setting.ts';
 import { runningSettings, settings } from '../settings/settings.ts';
 import { duration } from '../settings/value-types.ts';

@@ -2,9 +2,9 @@
 
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
-import { adds, type TestVersion } from '../../run/additions.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
-import { readSavedPlan } from '../../run/run-directory/read-run.ts';
+import { adds, type TestVersion } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
+import { readSavedPlan } from '../../run-directory/read-run.ts';
 import { versionOfRun } from '../additions/recorded-version.ts';
 import { splitCommand, toArgv } from '../flags/config-command.ts';
 import { withRecordedStart } from '../released/recorded-start.ts';

@@ -3,14 +3,14 @@
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
-import { parseClockCall } from '../../run/nemesis/clock/clock-amounts.ts';
-import { targetWordsOf } from '../../run/nemesis/fault-targets.ts';
-import type { FaultTraits } from '../../run/nemesis/fault-traits.ts';
-import { parseShape } from '../../run/nemesis/network/partition-shapes.ts';
-import { parseProcessTarget } from '../../run/nemesis/process/named-process-fault.ts';
-import { faultBands, faultTraits } from '../../run/nemesis/registry.ts';
-import { twoRoles } from '../../run/nemesis/roles/role-target.ts';
-import { parseForced } from '../../run/nemesis/targets.ts';
+import type { FaultTraits } from '../../facts/fault-traits.ts';
+import { parseClockCall } from '../../nemesis/clock/clock-amounts.ts';
+import { targetWordsOf } from '../../nemesis/fault-targets.ts';
+import { parseShape } from '../../nemesis/network/partition-shapes.ts';
+import { parseProcessTarget } from '../../nemesis/process/named-process-fault.ts';
+import { faultBands, faultTraits } from '../../nemesis/registry.ts';
+import { twoRoles } from '../../nemesis/roles/role-target.ts';
+import { parseForced } from '../../nemesis/targets.ts';
 
 interface Cluster {
   readonly flag: string;

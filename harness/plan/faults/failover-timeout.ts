@@ -1,10 +1,10 @@
 // Whether a test's cluster can fail over, and how long its first failover may take.
 
 import { actions } from '../../../checkers/actions/steps.ts';
+import { type TestPlan } from '../../controller/state/test-plan.ts';
 import { rolesOf } from '../../core/system-roles.ts';
-import { canFailOver, mayHaveLeader } from '../../run/leaders/may-have-leader.ts';
-import type { FaultTargets } from '../../run/nemesis/fault-targets.ts';
-import { type TestPlan } from '../../run/test-plan.ts';
+import type { FaultTargets } from '../../nemesis/fault-targets.ts';
+import { canFailOver, mayHaveLeader } from '../../nemesis/leaders/may-have-leader.ts';
 import type { ResolvedConfig } from '../config/test-config.ts';
 
 type Cluster = Pick<TestPlan, 'system' | 'faults'> & { readonly nodes: readonly string[] };

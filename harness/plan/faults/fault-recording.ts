@@ -8,16 +8,16 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { defined } from '../../core/defined.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { adds, type TestVersion } from '../../run/additions.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
-import { type OpGenerator, pipe } from '../../run/generator/generator.ts';
-import { phases } from '../../run/generator/order.ts';
-import { script } from '../../run/generator/script.ts';
-import { sequence } from '../../run/generator/sources.ts';
-import { sleep, timeLimit } from '../../run/generator/timing.ts';
-import type { FaultBand } from '../../run/nemesis/nemesis.ts';
-import { pairsOf, upgradeEntry } from '../../run/nemesis/process/version-pair.ts';
-import { faultBands } from '../../run/nemesis/registry.ts';
+import { adds, type TestVersion } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
+import { pairsOf, upgradeEntry } from '../../facts/version-pair.ts';
+import { type OpGenerator, pipe } from '../../generator/generator.ts';
+import { phases } from '../../generator/order.ts';
+import { script } from '../../generator/script.ts';
+import { sequence } from '../../generator/sources.ts';
+import { sleep, timeLimit } from '../../generator/timing.ts';
+import type { FaultBand } from '../../nemesis/nemesis.ts';
+import { faultBands } from '../../nemesis/registry.ts';
 import { versionOfRun } from '../additions/recorded-version.ts';
 
 export interface FaultRecording {

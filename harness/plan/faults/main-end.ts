@@ -4,7 +4,7 @@ import { faultCalls, phases } from '../../../checkers/faults/fault-spans.ts';
 import { firstFailoverOf } from '../../../checkers/faults/first-failover.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
 import { unmarkedFailoverMs } from '../released/unmarked-failover.ts';
 

@@ -3,7 +3,7 @@
 import type { Json } from '../../../checkers/json.ts';
 import type { System } from '../../core/system.ts';
 import { serverRoles } from '../../core/system-roles.ts';
-import { parseRoleTarget } from '../../run/nemesis/roles/role-target.ts';
+import { parseRoleTarget } from '../../nemesis/roles/role-target.ts';
 
 /** The roles with `syncsLater` that these targets can hit. */
 function unsyncedRoles(system: System, targets: readonly Json[] = ['all']): readonly string[] {

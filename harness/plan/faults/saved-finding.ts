@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import type { Json } from '../../../checkers/json.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
-import { nodesCheck } from '../../run/verdict/recovery.ts';
+import { nodesCheck } from '../../verdict/checks/recovery.ts';
 import { testVersions } from '../additions/table.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
 import type { SavedConfig } from '../config/saved-config.ts';

@@ -1,7 +1,7 @@
 // The default timing of faults for a simulated store. It does not depend on the time limit, so a longer run extends a shorter one.
 
-import { adds, type PlannedAdditions } from '../../run/additions.ts';
-import type { TestPlan } from '../../run/test-plan.ts';
+import type { TestPlan } from '../../controller/state/test-plan.ts';
+import { adds, type PlannedAdditions } from '../../facts/additions.ts';
 import { type TestConfig, withDefaults } from '../config/test-config.ts';
 
 /** Enough for each kind of call to succeed before the first fault. */

@@ -2,8 +2,8 @@
 
 import type { System } from '../../core/system.ts';
 import { rolesOf } from '../../core/system-roles.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
-import { killsProcess } from '../../run/nemesis/registry.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
+import { killsProcess } from '../../nemesis/registry.ts';
 
 interface Test {
   readonly system: System;

@@ -1,10 +1,10 @@
 // Why a test cannot have storms as it was asked for. Pure.
 
 import type { System } from '../../core/system.ts';
-import type { FaultTargets } from '../../run/nemesis/fault-targets.ts';
-import { parseRoleTarget } from '../../run/nemesis/roles/role-target.ts';
-import { stormFault } from '../../run/nemesis/storm/conditions.ts';
-import { faultsOfStorm, hasStorm, maySyncLater } from '../../run/nemesis/storm/storm-faults.ts';
+import { stormFault } from '../../facts/storm-conditions.ts';
+import type { FaultTargets } from '../../nemesis/fault-targets.ts';
+import { parseRoleTarget } from '../../nemesis/roles/role-target.ts';
+import { faultsOfStorm, hasStorm, maySyncLater } from '../../nemesis/storm/storm-faults.ts';
 import type { TestConfig } from '../config/test-config.ts';
 
 interface Test {

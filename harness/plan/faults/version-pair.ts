@@ -5,13 +5,8 @@ import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import type { System } from '../../core/system.ts';
 import { serverRoles } from '../../core/system-roles.ts';
-import {
-  parseVersionPair,
-  type Upgrade,
-  upgradeEntry,
-  type VersionPair,
-} from '../../run/nemesis/process/version-pair.ts';
-import { parseRoleTarget } from '../../run/nemesis/roles/role-target.ts';
+import { parseVersionPair, type Upgrade, upgradeEntry, type VersionPair } from '../../facts/version-pair.ts';
+import { parseRoleTarget } from '../../nemesis/roles/role-target.ts';
 
 interface VersionedRole {
   readonly name: string;

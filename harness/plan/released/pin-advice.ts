@@ -2,7 +2,7 @@
 
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { latestPin } from '../../core/pinned-versions.ts';
-import type { AdditionName } from '../../run/additions.ts';
+import type { AdditionName } from '../../facts/additions.ts';
 import { rowsOf, type Test } from '../additions/table.ts';
 
 export interface MissingPin {

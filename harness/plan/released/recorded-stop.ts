@@ -1,9 +1,9 @@
 // Up to version 0.8.0, --fail-fast ran on after a breach of Raft's rules or a stalled majority.
 
 import { traitsOf } from '../../core/environment-traits.ts';
-import { adds } from '../../run/additions.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
-import { isHeldToRaft } from '../../run/raft/raft-roles.ts';
+import { adds } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
+import { isHeldToRaft } from '../../facts/raft-roles.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
 import { isBuiltIn } from '../environments.ts';
 

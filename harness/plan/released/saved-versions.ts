@@ -1,7 +1,7 @@
 // The version of a test that was saved before tests recorded theirs. Pure.
 
-import type { TestVersion } from '../../run/additions.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
+import type { TestVersion } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 
 /** Version 0.7.0 was the first to store the recovery timeout. */
 export function versionOfReleasedRun({

@@ -1,7 +1,7 @@
 // What released versions added to a test, for the tests that have no pin. Pure.
 
 import type { System } from '../../core/system.ts';
-import type { TestVersion } from '../../run/additions.ts';
+import type { TestVersion } from '../../facts/additions.ts';
 import { costLimitsOf } from '../checks/cost-limits.ts';
 import type { ResolvedConfig, TestConfig } from '../config/test-config.ts';
 

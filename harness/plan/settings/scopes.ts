@@ -1,7 +1,7 @@
 // Which workloads, systems, environments and faults use a setting.
 
-import { adds } from '../../run/additions.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
+import { adds } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { losesUnsyncedData } from '../faults/first-start.ts';
 
 /** What scopes know about a test. A workload trait is undefined if only running the workload's file could tell. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { root } from '../../documents.fixture.ts';
+import { root } from '../../repository/documents.fixture.ts';
 import type { TestConfig } from '../config/test-config.ts';
 import { defaultText } from '../flags/test-options.ts';
 import { planTest } from '../plan-test.ts';

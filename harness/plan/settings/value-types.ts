@@ -4,7 +4,7 @@ import { parseJson } from '../../../checkers/json.ts';
 import { parseEngineHost } from '../../../docker/engine/engine-host.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { parseBackground } from '../../run/liveness/background-errors.ts';
+import { parseBackground } from '../../verdict/laps/background-errors.ts';
 import { durationMs } from '../flags/duration.ts';
 import type { Flag } from '../flags/flag.ts';
 import { integerInRange, separated } from '../flags/flag-values.ts';

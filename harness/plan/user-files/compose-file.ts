@@ -10,7 +10,7 @@ import {
 } from '../../../docker/compose/compose-record.ts';
 import { type Project, type RecordedProject, readProject } from '../../../docker/compose/read-project.ts';
 import { wasStartedHere } from '../../core/started-here.ts';
-import { composeRecordFile } from '../../run/run-directory/compose-record.ts';
+import { composeRecordFile } from '../../run-directory/compose-record.ts';
 
 /** Passes the project into the simulator. */
 export const projectVariable = 'FAULTLINE_COMPOSE_PROJECT';

@@ -12,8 +12,8 @@ import type { SystemDefinition } from '../../core/system.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { MessageNetwork } from '../../environments/messages/message-network.ts';
 import { withMessages } from '../../environments/messages/provider.ts';
-import { simulationDirectory } from '../../environments/simulator/commands.ts';
-import { linuxSimulator } from '../../environments/simulator/provider.ts';
+import { simulationDirectory } from '../../simulator/commands.ts';
+import { linuxSimulator } from '../../simulator/provider.ts';
 import type { ResolvedConfig } from '../config/test-config.ts';
 
 /** These workloads use many sets or counters, but a Maelstrom node implements a single one. */

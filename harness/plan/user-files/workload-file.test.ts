@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
 import { HistoryBuilder } from '../../../checkers/history/history.ts';
-import { invocations, simulate } from '../../run/generator/simulate.ts';
+import { invocations, simulate } from '../../generator/simulate.ts';
 import { planTest } from '../plan-test.ts';
 import { workloadFromFile } from './workload-file.ts';
 

@@ -5,8 +5,8 @@ import type { Checker } from '../../../checkers/checker.ts';
 import { smallestSize, type WorkloadSize } from '../../../workloads/registry.ts';
 import type { Workload as PublicWorkload } from '../../api/workload.ts';
 import { UsageError } from '../../core/errors.ts';
-import * as parts from '../../run/generator/parts.ts';
-import type { Workload } from '../../run/workload.ts';
+import * as parts from '../../generator/parts.ts';
+import type { Workload } from '../../generator/workload.ts';
 import { adoptWorkload } from '../user-objects/adopt.ts';
 import { defaultExportOf } from './user-file.ts';
 

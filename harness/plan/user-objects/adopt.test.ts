@@ -4,7 +4,7 @@ import type { EnvironmentOptions, EnvironmentProvider, UnexpectedExit } from '..
 import type { Node } from '../../api/node.ts';
 import type { Client, System } from '../../api/system.ts';
 import type { Workload } from '../../api/workload.ts';
-import { none } from '../../run/generator/sources.ts';
+import { none } from '../../generator/sources.ts';
 import { adoptConfig, adoptSystem, adoptWorkload, publishSystem } from './adopt.ts';
 
 class Counting implements System {

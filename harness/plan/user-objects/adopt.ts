@@ -10,7 +10,7 @@ import type { Workload as PublicWorkload, WorkloadSize } from '../../api/workloa
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import type { RoleSystem, SystemDefinition } from '../../core/system.ts';
 import { systemDefaults } from '../../core/system-defaults.ts';
-import type { Workload } from '../../run/workload.ts';
+import type { Workload } from '../../generator/workload.ts';
 import type { TestConfig } from '../config/test-config.ts';
 import { lastPhasesOf, withExcusedExits } from '../released/library-members.ts';
 import { knownMembers } from './known-members.ts';

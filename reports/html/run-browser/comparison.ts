@@ -1,8 +1,8 @@
 // Compares two runs: verdict, settings, rates, latency and faults.
 
 import { plural } from '../../../checkers/plural.ts';
-import type { TestRun } from '../../../harness/run/finished-run.ts';
-import type { RunListing } from '../../../harness/run/run-directory/list-runs.ts';
+import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
+import type { RunListing } from '../../../harness/run-directory/list-runs.ts';
 import { answerTimes } from '../../model/availability.ts';
 import { shadedSpans } from '../../model/fault-history.ts';
 import { latenciesOf } from '../../model/performance.ts';

@@ -1,7 +1,7 @@
 // The live page of a run: it shows the data of the server's event stream as numbers and a chart. The script only sets text and
 // the points of the chart.
 
-import type { LiveRun } from '../../../harness/run/run-directory/live-run.ts';
+import type { LiveRun } from '../../../harness/run-directory/live-run.ts';
 import { html } from '../escape.ts';
 import { browsePage } from './browse-page.ts';
 

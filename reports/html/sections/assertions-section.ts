@@ -1,6 +1,6 @@
 // The assertions inside the store: failures first, then those that the run did not cover.
 
-import { type Assertion, assertionsPart, isCoverage } from '../../../harness/run/assertions/assertions.ts';
+import { type Assertion, assertionsPart, isCoverage } from '../../../harness/facts/assertions.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, prose } from '../escape.ts';
 import type { RunView } from '../run-view.ts';

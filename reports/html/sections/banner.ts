@@ -2,8 +2,8 @@
 
 import { faultCalls, isStorm } from '../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../checkers/plural.ts';
-import type { TestRun } from '../../../harness/run/finished-run.ts';
-import { reasonOf } from '../../../harness/run/verdict/verdict-sentence.ts';
+import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
+import { reasonOf } from '../../../harness/verdict/verdict-sentence.ts';
 import { asSentence, capitalized } from '../../model/describe-violation.ts';
 import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
 import { rivalWriters } from '../../model/rival-writers.ts';

@@ -1,7 +1,7 @@
 // The cause that `faultline why` found: the steps that reproduce the violation, the code at the moments that matter, and what each
 // operation did in the nodes.
 
-import type { Explanation, Frame, Minimized } from '../../../harness/run/observers/explanation.ts';
+import type { Explanation, Frame, Minimized } from '../../../harness/run-directory/explanation.ts';
 import { causeSentence, isAbout } from '../../model/cause-sentence.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import {

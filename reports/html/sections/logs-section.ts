@@ -1,7 +1,7 @@
 // The nodes' logs, or their parts around the violations, merged by time with the steps of the nemesis and the violations.
 
 import { plural } from '../../../checkers/plural.ts';
-import type { NodeLog } from '../../../harness/run/observers/watched-nodes.ts';
+import type { NodeLog } from '../../../harness/run-directory/watched-nodes.ts';
 import { counterexampleTitle } from '../../model/describe-violation.ts';
 import { incidentOf } from '../../model/incident.ts';
 import {

@@ -1,6 +1,6 @@
 // The state of the nodes over the run, below the probability of the violation if `why` has measured it.
 
-import type { TestRun } from '../../../harness/run/finished-run.ts';
+import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { leaderBases } from '../../model/leader-bases.ts';
 import { withMissingNodes } from '../../model/missing-nodes.ts';
 import { nodeEvents } from '../../model/node-events.ts';

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import {
   pointOfNoReturnFile,
   readPointOfNoReturn,
-} from '../../../harness/run/observers/point-of-no-return.ts';
+} from '../../../harness/run-directory/point-of-no-return.ts';
 import { staleRun } from '../../testdata/synthetic-run.ts';
 import { htmlReport } from '../html-report.ts';
 

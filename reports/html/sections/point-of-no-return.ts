@@ -1,7 +1,7 @@
 // The result of the search for the point of no return: the plot, and everything that happened in the window.
 
 import { plural } from '../../../checkers/plural.ts';
-import type { PointOfNoReturn } from '../../../harness/run/observers/point-of-no-return.ts';
+import type { PointOfNoReturn } from '../../../harness/run-directory/point-of-no-return.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
 import { pointOfNoReturnText, shownPeriod } from '../../model/point-of-no-return.ts';
 import { callText, keyText } from '../../text/operation-text.ts';

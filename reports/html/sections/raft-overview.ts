@@ -4,7 +4,7 @@ import { plural } from '../../../checkers/plural.ts';
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import type { GroupOverview, RaftOverview } from '../../../checkers/raft/overview/overview.ts';
 import { type RaftRuleName, raftRuleNames, raftRules } from '../../../checkers/raft/rule-names.ts';
-import { isHeldToRaft } from '../../../harness/run/raft/raft-roles.ts';
+import { isHeldToRaft } from '../../../harness/facts/raft-roles.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import type { ShadedSpan } from '../../model/fault-history.ts';
 import { raftAdviceLines } from '../../model/raft-advice.ts';

@@ -2,7 +2,7 @@
 
 import { breachSentence } from '../../../checkers/raft/rule-names.ts';
 import type { Scene } from '../../../checkers/raft/story.ts';
-import { isHeldToRaft } from '../../../harness/run/raft/raft-roles.ts';
+import { isHeldToRaft } from '../../../harness/facts/raft-roles.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import { sceneTime } from '../../model/raft-steps.ts';
 import { type Html, html, prose } from '../escape.ts';

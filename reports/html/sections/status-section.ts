@@ -1,14 +1,14 @@
 // The term, commit index and applied index that each node reported, over time and with the faults.
 
-import { invariants } from '../../../harness/run/status/invariant-checker.ts';
+import type { StatusSample } from '../../../harness/facts/status-lines.ts';
+import { invariants } from '../../../harness/verdict/status/invariant-checker.ts';
 import {
   type BrokenInvariant,
   type Counter,
   counterNames,
   counters,
   isLeader,
-} from '../../../harness/run/status/invariants.ts';
-import type { StatusSample } from '../../../harness/run/status/status-file.ts';
+} from '../../../harness/verdict/status/invariants.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose } from '../escape.ts';

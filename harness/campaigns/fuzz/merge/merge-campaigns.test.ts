@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type CommandDirectory, commandDirectory } from '../../../cli/end-to-end/tool-in-process.fixture.ts';
-import { exitCodes } from '../../../run/exit-codes.ts';
+import { exitCodes } from '../../../core/exit-codes.ts';
 import { invalidTrial, plan, validTrial } from '../campaign.fixture.ts';
 
 let directory: CommandDirectory;

@@ -5,7 +5,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { openFile } from '../../../../checkers/open-file.ts';
 import { defined } from '../../../core/defined.ts';
-import { realPathIn } from '../../../run/run-directory/file-in-directory.ts';
+import { realPathIn } from '../../../run-directory/file-in-directory.ts';
 import { unknownPlan } from '../../released/fuzz/campaign-plan.ts';
 import { distinctOmissions } from '../../runner/omission.ts';
 import { type Campaign, campaignFormat, concludeCampaign } from '../campaign.ts';

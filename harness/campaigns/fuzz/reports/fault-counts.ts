@@ -5,8 +5,8 @@ import type { Blocks } from '../../../../reports/document/document.ts';
 import { countBars } from '../../../../reports/html/pictures/count-bars.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { groupBy } from '../../../core/group-by.ts';
-import { faultDescriptions } from '../../../run/nemesis/registry.ts';
-import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
+import { stormFault } from '../../../facts/storm-conditions.ts';
+import { faultDescriptions } from '../../../nemesis/registry.ts';
 import type { Campaign } from '../campaign.ts';
 import { isTimedFault } from './campaign-facts.ts';
 

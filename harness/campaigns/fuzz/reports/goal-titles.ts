@@ -2,14 +2,14 @@
 
 import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
 import { type Situation, situations } from '../../../../checkers/raft/situations.ts';
-import { failoverGoal } from '../../../run/verdict/judge-failover.ts';
+import { failoverGoal } from '../../../verdict/checks/judge-failover.ts';
 import {
   featuresCheck,
   idleReadsCheck,
   majorityCheck,
   raftCheck,
   shutdownCheck,
-} from '../../../run/verdict/signatures.ts';
+} from '../../../verdict/signatures.ts';
 import type { Campaign } from '../campaign.ts';
 
 const checkNames = new Map([

@@ -1,8 +1,8 @@
 // Checks a trial's run within what is left of its CPU limit.
 
 import { checkRunDirectory } from '../../../check/check-run-directory.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import type { TestPlan } from '../../../run/test-plan.ts';
+import type { TestPlan } from '../../../controller/state/test-plan.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { confirmationMs } from '../../simulation/simulate-store.ts';
 
 /** A trial that was stopped may have recorded a violation, and most checks need less than this. */

@@ -2,9 +2,9 @@
 // greedily covers the most new pairs of them. Pure, apart from a cache.
 
 import { type Random, Stream } from '../../../core/random.ts';
-import { faultNames, faultTraits } from '../../../run/nemesis/registry.ts';
-import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
-import { preferring } from '../../../run/nemesis/targets.ts';
+import { stormFault } from '../../../facts/storm-conditions.ts';
+import { faultNames, faultTraits } from '../../../nemesis/registry.ts';
+import { preferring } from '../../../nemesis/targets.ts';
 import { type Feature, PairCoverage } from './pair-coverage.ts';
 import { largeClusterSize, type SearchedWorkload, type StoreSearch } from './search-space.ts';
 import { canHaveTheme, faultsOfTheme, type Theme, workloadOfTheme } from './trial-themes.ts';

@@ -2,9 +2,9 @@
 
 import { defined } from '../../../core/defined.ts';
 import type { Stream } from '../../../core/random.ts';
+import { faultTraits } from '../../../nemesis/registry.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import { settings } from '../../../plan/settings/settings.ts';
-import { faultTraits } from '../../../run/nemesis/registry.ts';
 import type { SystemTiming } from '../system-timing.ts';
 import type { Combination } from './draw-combination.ts';
 import { assumedFailoverMs } from './measure-timing.ts';

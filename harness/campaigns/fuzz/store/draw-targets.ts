@@ -3,8 +3,8 @@
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Stream } from '../../../core/random.ts';
 import { rareCodeTarget } from '../../../core/rare-code.ts';
-import { killsProcess } from '../../../run/nemesis/registry.ts';
-import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
+import { stormFault } from '../../../facts/storm-conditions.ts';
+import { killsProcess } from '../../../nemesis/registry.ts';
 import type { Combination } from './draw-combination.ts';
 import { faultOf, nodeCount, type StoreSearch } from './search-space.ts';
 import { failoverFaults } from './trial-themes.ts';

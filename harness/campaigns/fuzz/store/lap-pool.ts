@@ -4,14 +4,14 @@
 // errors of loads that were no heavier than its own. Runs without errors are left out, since they would only dilute the others.
 
 import { defined } from '../../../core/defined.ts';
+import { pooled, shareOf, type Tally, tallyOfWarmUp } from '../../../facts/tally.ts';
 import { concurrencyOf } from '../../../plan/flags/concurrency.ts';
 import { settings } from '../../../plan/settings/settings.ts';
-import { anyNode, formatBackground } from '../../../run/liveness/background-errors.ts';
-import { callsBetween } from '../../../run/liveness/ended-calls.ts';
-import { readCalls } from '../../../run/liveness/read-laps.ts';
-import { pooled, shareOf, type Tally, tallyOfWarmUp } from '../../../run/liveness/tally.ts';
-import type { SavedRun } from '../../../run/run-directory/read-run.ts';
-import { Timeline } from '../../../run/verdict/timeline.ts';
+import type { SavedRun } from '../../../run-directory/read-run.ts';
+import { anyNode, formatBackground } from '../../../verdict/laps/background-errors.ts';
+import { callsBetween } from '../../../verdict/laps/ended-calls.ts';
+import { readCalls } from '../../../verdict/laps/read-laps.ts';
+import { Timeline } from '../../../verdict/timeline.ts';
 import { nodeCount, type TrialConfig } from './search-space.ts';
 
 export class LapPool {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { HistoryBuilder } from '../../../../checkers/history/history.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
+import type { LeaderLine } from '../../../facts/leader-claims.ts';
 import { planTest } from '../../../plan/plan-test.ts';
-import type { LeaderLine } from '../../../run/observers/watch-leaders.ts';
 import { measureElectionMs } from './measure-election.ts';
 
 const plan = planTest({ workload: 'register', nodes: 3, nemesis: ['partition'] }).summary;

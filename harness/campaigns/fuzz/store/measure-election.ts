@@ -3,11 +3,12 @@
 import { cutOffNodes } from '../../../../checkers/faults/connectivity.ts';
 import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../../checkers/faults/fault-spans.ts';
 import { isRead } from '../../../../checkers/history/reads.ts';
+import { leaderPollMs } from '../../../controller/observers/watch-leaders.ts';
 import type { NodeName } from '../../../core/environment.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import { parseRoleTarget } from '../../../run/nemesis/roles/role-target.ts';
-import { type LeaderLine, leaderPollMs } from '../../../run/observers/watch-leaders.ts';
+import type { LeaderLine } from '../../../facts/leader-claims.ts';
+import { parseRoleTarget } from '../../../nemesis/roles/role-target.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
 
 export interface WatchedRun extends Pick<TestRun, 'history' | 'plan'> {
   readonly leaders: readonly LeaderLine[];

@@ -6,7 +6,7 @@ import type { History } from '../../../../checkers/history/history.ts';
 import { isRead } from '../../../../checkers/history/reads.ts';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
 import type { SystemTiming } from '../system-timing.ts';
 import { leaderLosses, measureElectionMs, type WatchedRun } from './measure-election.ts';
 

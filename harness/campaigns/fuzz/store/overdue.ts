@@ -3,11 +3,11 @@
 import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import { isAnswer, isReply } from '../../../run/liveness/call-errors.ts';
-import { judgedRun } from '../../../run/verdict/check-run.ts';
-import { healthyPeriods } from '../../../run/verdict/healthy-periods.ts';
-import type { JudgedPlan } from '../../../run/verdict/recorded-facts.ts';
-import { Timeline } from '../../../run/verdict/timeline.ts';
+import type { JudgedPlan } from '../../../facts/recorded-facts.ts';
+import { judgedRun } from '../../../verdict/check-run.ts';
+import { healthyPeriods } from '../../../verdict/checks/healthy-periods.ts';
+import { isAnswer, isReply } from '../../../verdict/laps/call-errors.ts';
+import { Timeline } from '../../../verdict/timeline.ts';
 
 interface Recorded {
   readonly history: History;

@@ -1,11 +1,11 @@
 // The targets that a campaign draws for each fault in a system with several roles.
 
 import type { System, SystemRole } from '../../../core/system.ts';
-import { mayHaveLeader } from '../../../run/leaders/may-have-leader.ts';
-import { hitsOnlyLinks } from '../../../run/nemesis/fault-traits.ts';
-import { storageFaults } from '../../../run/nemesis/machine/disk-faults.ts';
-import { faultTraits } from '../../../run/nemesis/registry.ts';
-import { rolesForFault } from '../../../run/nemesis/roles/role-of-fault.ts';
+import { storageFaults } from '../../../facts/disk-faults.ts';
+import { hitsOnlyLinks } from '../../../facts/fault-traits.ts';
+import { mayHaveLeader } from '../../../nemesis/leaders/may-have-leader.ts';
+import { faultTraits } from '../../../nemesis/registry.ts';
+import { rolesForFault } from '../../../nemesis/roles/role-of-fault.ts';
 
 type Targets = Readonly<Record<string, readonly string[]>>;
 

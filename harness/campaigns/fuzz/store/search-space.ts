@@ -1,8 +1,8 @@
 // What the tests of a store's fuzz campaign are drawn from.
 
 import { actions } from '../../../../checkers/actions/steps.ts';
+import type { TestVersion } from '../../../facts/additions.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
-import type { TestVersion } from '../../../run/additions.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { FuzzOptions } from '../fuzz-options.ts';
 import type { SystemTiming } from '../system-timing.ts';

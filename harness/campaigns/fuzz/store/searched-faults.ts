@@ -6,10 +6,9 @@ import { groupBy } from '../../../core/group-by.ts';
 import type { System } from '../../../core/system.ts';
 import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
-import { environments } from '../../../plan/environments.ts';
-import { versionPairs } from '../../../plan/faults/version-pair.ts';
-import { everyPair } from '../../../run/nemesis/fault-targets.ts';
-import { minVoters } from '../../../run/nemesis/membership/roster.ts';
+import { stormFault } from '../../../facts/storm-conditions.ts';
+import { everyPair } from '../../../nemesis/fault-targets.ts';
+import { minVoters } from '../../../nemesis/membership/roster.ts';
 import {
   faultNames,
   faultNeeds,
@@ -18,9 +17,10 @@ import {
   parseFaultNames,
   whyUnsupported,
   withStrikes,
-} from '../../../run/nemesis/registry.ts';
-import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
-import { hasStorm, maySyncLater } from '../../../run/nemesis/storm/storm-faults.ts';
+} from '../../../nemesis/registry.ts';
+import { hasStorm, maySyncLater } from '../../../nemesis/storm/storm-faults.ts';
+import { environments } from '../../../plan/environments.ts';
+import { versionPairs } from '../../../plan/faults/version-pair.ts';
 import { roleTargets } from './role-targets.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { failoverFaults } from './trial-themes.ts';

@@ -3,6 +3,7 @@
 import { actions } from '../../../../checkers/actions/steps.ts';
 import { makeLiveChecker } from '../../../../checkers/online/make-live-checker.ts';
 import { allWorkloads, workloads } from '../../../../workloads/registry.ts';
+import { canStopWithoutClients } from '../../../controller/observers/watch-internals.ts';
 import { UsageError } from '../../../core/errors.ts';
 import { allowedInstead } from '../../../core/nearest-word.ts';
 import type { System } from '../../../core/system.ts';
@@ -11,7 +12,6 @@ import { separated } from '../../../plan/flags/flag-values.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { servedObjects } from '../../../plan/refuse-impossible.ts';
 import { additionHint, skippableCalls } from '../../../plan/skip-calls.ts';
-import { canStopWithoutClients } from '../../../run/observers/watch-internals.ts';
 import { drawTest } from './draw-test.ts';
 import type { SearchedWorkload, SearchOptions, StoreSearch } from './search-space.ts';
 

@@ -1,10 +1,10 @@
 // Runs trials in the simulator for Linux binaries, each within a CPU limit.
 
 import { join } from 'node:path';
+import type { TestPlan } from '../../../controller/state/test-plan.ts';
 import { EnvironmentError, UsageError } from '../../../core/errors.ts';
+import { exitCodes } from '../../../core/exit-codes.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
-import { exitCodes } from '../../../run/exit-codes.ts';
-import type { TestPlan } from '../../../run/test-plan.ts';
 import { usageMessageIn } from '../../runner/usage-message.ts';
 import { CpuLimit } from '../../simulation/cpu-limit.ts';
 import { keepRerun, type Rerun, rerunCold } from '../../simulation/reruns.ts';

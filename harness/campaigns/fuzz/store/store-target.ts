@@ -2,12 +2,12 @@
 
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
-import { requireSimulator } from '../../../environments/simulator/launch.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
 import { partialFailFastWarning, planConfig } from '../../../plan/plan-config.ts';
 import { pinAdvice } from '../../../plan/released/pin-advice.ts';
 import { ignoredFlagIn } from '../../../plan/settings/ignored-settings.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
+import { requireSimulator } from '../../../simulator/launch.ts';
 import type { Activity } from '../../../terminal/activity-file.ts';
 import type { ExpectedViolation } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';

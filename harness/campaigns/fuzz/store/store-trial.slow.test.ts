@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { runTest } from '../../../run/run-test.ts';
+import { runTest } from '../../../controller/run-test.ts';
 import { changeRun } from '../../simulation/simulate-store.ts';
 import { runStoreTrial, type TrialExecutor } from './store-trial.ts';
 import { TrialStop, timeWasUp } from './trial-stop.ts';

@@ -9,18 +9,19 @@ import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../../../checkers/faults/rare-places.ts';
 import { countInvocations } from '../../../../checkers/history/operation-kinds.ts';
 import { isRoutine, uncheckedEvents } from '../../../../reports/model/excused-events.ts';
+import type { HarnessProblem } from '../../../api/run.ts';
 import { writeReports } from '../../../check/write-reports.ts';
+import type { TestPlan } from '../../../controller/state/test-plan.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
+import { isCoverage } from '../../../facts/assertions.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
-import { isCoverage } from '../../../run/assertions/assertions.ts';
-import type { HarnessProblem, TestRun } from '../../../run/finished-run.ts';
-import { readLeaders } from '../../../run/run-directory/read-leaders.ts';
-import { readSavedAssertions, readSavedRun, type SavedRun } from '../../../run/run-directory/read-run.ts';
-import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
-import { readStatusLines } from '../../../run/status/status-file.ts';
-import type { TestPlan } from '../../../run/test-plan.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
+import { readLeaders } from '../../../run-directory/leaders-file.ts';
+import { readSavedAssertions, readSavedRun, type SavedRun } from '../../../run-directory/read-run.ts';
+import { makeRunDirectory, openRunDirectory } from '../../../run-directory/run-directory.ts';
+import { readStatusLines } from '../../../run-directory/status-file.ts';
 import { checkLabel } from '../../../terminal/run-status.ts';
 import {
   hasSignature,

@@ -1,8 +1,8 @@
 // The faults, length and load of a trial of storms, as multiples of the store's election time.
 
 import { traitsOf } from '../../../core/environment-traits.ts';
+import { stormFault } from '../../../facts/storm-conditions.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
-import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
 import { affordableMs, assumedTiming, electionMsOf, timeoutsFor } from './draw-load.ts';
 import type { StoreSearch } from './search-space.ts';
 import { stormFaults } from './trial-themes.ts';

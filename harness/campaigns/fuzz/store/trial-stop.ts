@@ -1,7 +1,7 @@
 // Stops a running trial at a limit, unless its history so far shows that it is overdue. Reading that does not change the run.
 
 import { addAbortListener } from 'node:events';
-import { readSavedRun } from '../../../run/run-directory/read-run.ts';
+import { readSavedRun } from '../../../run-directory/read-run.ts';
 import { readActivity } from '../../../terminal/activity-file.ts';
 import { samplingLabel } from '../../../terminal/run-status.ts';
 import type { TrialControl } from '../fuzz-target.ts';

@@ -2,8 +2,8 @@
 
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Random } from '../../../core/random.ts';
-import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
-import { faultsOfStorm } from '../../../run/nemesis/storm/storm-faults.ts';
+import { stormFault } from '../../../facts/storm-conditions.ts';
+import { faultsOfStorm } from '../../../nemesis/storm/storm-faults.ts';
 import { isPacedByUser, nodeCount, type SearchedWorkload, type StoreSearch } from './search-space.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { CheckResult } from '../../../../checkers/checker.ts';
 import { type Checklist, notShown } from '../../../../checkers/checklist.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import type { StatusLine } from '../../../run/status/status-file.ts';
-import { raftCheck } from '../../../run/verdict/signatures.ts';
+import type { StatusLine } from '../../../facts/status-lines.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
+import { raftCheck } from '../../../verdict/signatures.ts';
 import { campaignOf, validTrial } from '../campaign.fixture.ts';
 import { drawTest } from './draw-test.ts';
 import type { OpeningSearch } from './opening/aims.ts';

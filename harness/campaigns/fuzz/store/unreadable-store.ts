@@ -1,10 +1,10 @@
 // Recognizes a store that a check cannot read. No seed, fault or cluster size changes that, so more trials would not help.
 
 import type { RaftFindings } from '../../../../checkers/raft/check-raft.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import { invariants } from '../../../run/status/invariant-checker.ts';
-import { isSample, type StatusLine } from '../../../run/status/status-file.ts';
-import { raftCheck } from '../../../run/verdict/signatures.ts';
+import { isSample, type StatusLine } from '../../../facts/status-lines.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
+import { raftCheck } from '../../../verdict/signatures.ts';
+import { invariants } from '../../../verdict/status/invariant-checker.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import { missingVerdict } from '../trial-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';

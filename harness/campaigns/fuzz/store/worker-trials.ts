@@ -2,10 +2,10 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { TestPlan } from '../../../controller/state/test-plan.ts';
 import { EnvironmentError, UsageError } from '../../../core/errors.ts';
 import { toArgv } from '../../../plan/flags/config-command.ts';
-import { findBegunRun } from '../../../run/run-directory/read-run.ts';
-import type { TestPlan } from '../../../run/test-plan.ts';
+import { findBegunRun } from '../../../run-directory/read-run.ts';
 import { readActivity } from '../../../terminal/activity-file.ts';
 import { TestRunner } from '../../runner/test-runner.ts';
 import type { TrialControl } from '../fuzz-target.ts';

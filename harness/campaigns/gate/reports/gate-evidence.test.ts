@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { met, notShown, violated } from '../../../../checkers/checklist.ts';
-import { failoverGoal } from '../../../run/verdict/judge-failover.ts';
+import { failoverGoal } from '../../../verdict/checks/judge-failover.ts';
 import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
 import { campaignPage } from '../../fuzz/reports/formats.fixture.ts';
 import { concludeGate } from '../conclude-gate.ts';

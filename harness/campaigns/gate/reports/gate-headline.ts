@@ -4,7 +4,7 @@ import { openDetails } from '../../../../checkers/checklist.ts';
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
-import { verdictSentence } from '../../../run/verdict/verdict-sentence.ts';
+import { verdictSentence } from '../../../verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim, trialCounts } from '../../fuzz/campaign.ts';
 import {
   type Breakage,

@@ -2,7 +2,7 @@
 
 import { type StatusRow, worstFirst } from '../../../../reports/html/status-list.ts';
 import { capitalized } from '../../../../reports/model/describe-violation.ts';
-import { harnessGoal } from '../../../run/verdict/run-checklist.ts';
+import { harnessGoal } from '../../../verdict/run-checklist.ts';
 import { guaranteeRows, type Sighting, sightingOf } from '../../fuzz/reports/guarantee-rows.ts';
 import { omissionsByReason } from '../../runner/omission.ts';
 import type { GateVerdict } from '../conclude-gate.ts';

@@ -2,7 +2,7 @@
 
 import { plural } from '../../../../checkers/plural.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
-import { faultsText } from '../../../run/nemesis/process/version-pair.ts';
+import { faultsText } from '../../../facts/version-pair.ts';
 import type { TestCase } from '../gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 

@@ -9,7 +9,7 @@ import { groupBy } from '../../../core/group-by.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
 import { isSystemFile } from '../../../plan/user-files/system-file.ts';
-import { reasonOf } from '../../../run/verdict/verdict-sentence.ts';
+import { reasonOf } from '../../../verdict/verdict-sentence.ts';
 import type { Campaign } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { mutantClause } from '../../fuzz/reports/breakage.ts';

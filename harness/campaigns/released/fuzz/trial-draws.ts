@@ -1,10 +1,10 @@
 // A trial that a version up to 0.3.0 saved has only its seed, so it needs the schedules that those versions drew from it.
 // They ran administrative commands one at a time, never cut off a leader for them, and did not compare the members.
 
-import type { FaultContext } from '../../../run/nemesis/fault-context.ts';
-import { type Injection, scheduled } from '../../../run/nemesis/fault-schedule.ts';
-import type { Fault, FaultOutcome } from '../../../run/nemesis/nemesis.ts';
-import { makeFault } from '../../../run/nemesis/registry.ts';
+import type { FaultContext } from '../../../nemesis/fault-context.ts';
+import { type Injection, scheduled } from '../../../nemesis/fault-schedule.ts';
+import type { Fault, FaultOutcome } from '../../../nemesis/nemesis.ts';
+import { makeFault } from '../../../nemesis/registry.ts';
 
 export const releasedDraws = '0.3.0';
 

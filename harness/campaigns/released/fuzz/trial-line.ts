@@ -2,7 +2,7 @@
 // change.
 
 import { stableLine } from '../../../core/process/crash-site.ts';
-import { reasonOf } from '../../../run/verdict/verdict-sentence.ts';
+import { reasonOf } from '../../../verdict/verdict-sentence.ts';
 import type { TrialLine, TrialViolation } from '../../fuzz/trial-line.ts';
 
 /** Returns a current line unchanged. */

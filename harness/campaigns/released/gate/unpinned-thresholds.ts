@@ -1,6 +1,6 @@
 // Without a pin, a gate leaves out the additions that could make a correct store miss its thresholds, as `--at-most` does. Pure.
 
-import type { AdditionName } from '../../../run/additions.ts';
+import type { AdditionName } from '../../../facts/additions.ts';
 import type { Policy } from '../../gate/gate.ts';
 import type { PlannedCase } from '../../gate/plan-tests.ts';
 

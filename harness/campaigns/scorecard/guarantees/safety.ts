@@ -2,7 +2,7 @@
 // and locks under faults.
 
 import { traitsOf } from '../../../core/environment-traits.ts';
-import { faultNames } from '../../../run/nemesis/registry.ts';
+import { faultNames } from '../../../nemesis/registry.ts';
 import type { RandomSchedules } from '../random-schedules.ts';
 import type { Experiment, Guarantee, Setting } from '../scorecard.ts';
 import { assessSafety } from './conclusions.ts';

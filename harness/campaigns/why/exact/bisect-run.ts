@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pointOfNoReturnText, shownPeriod } from '../../../../reports/model/point-of-no-return.ts';
 import { momentText } from '../../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import { pointOfNoReturnFile, type Reruns } from '../../../run/observers/point-of-no-return.ts';
+import { pointOfNoReturnFile, type Reruns } from '../../../run-directory/point-of-no-return.ts';
 import { reproduces } from '../../runner/attempt.ts';
 import { violationsIn } from '../../runner/run-violation.ts';
 import { defaultJobs } from '../../runner/test-runner.ts';

@@ -8,7 +8,7 @@ import {
   riseWindow,
   splitSamples,
 } from '../../../../reports/model/point-of-no-return.ts';
-import type { RerunSample, Reruns } from '../../../run/observers/point-of-no-return.ts';
+import type { RerunSample, Reruns } from '../../../run-directory/point-of-no-return.ts';
 import { reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
 
 export interface SamplingOptions {

@@ -1,6 +1,7 @@
 // The parts of a deterministic run that `why` varies, and the test config for each variation.
 
 import { phases } from '../../../../checkers/faults/fault-spans.ts';
+import type { TestPlan } from '../../../controller/state/test-plan.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { type SavedConfig, without, withoutFailFast } from '../../../plan/config/saved-config.ts';
 import {
@@ -18,8 +19,7 @@ import {
   timed,
   withFaultCalls,
 } from '../../../plan/faults/variations.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import type { TestPlan } from '../../../run/test-plan.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
 
 /** The call that injects a fault, followed by those that heal it. */
 export type Injection = readonly RecordedCall[];

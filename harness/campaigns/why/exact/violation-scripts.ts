@@ -11,13 +11,14 @@ import { proofIds } from '../../../../reports/model/mentioned-operations.ts';
 import { writersOf } from '../../../../reports/model/open-writers.ts';
 import { clientNodes } from '../../../core/roles.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
+import type { PlanSummary } from '../../../facts/plan-summary.ts';
 import {
   type FaultRecording,
   faultRecording,
   type RecordedCall,
   type RecordedOperation,
 } from '../../../plan/faults/fault-recording.ts';
-import type { PlanSummary, TestRun } from '../../../run/finished-run.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { recordedCalls } from '../../fuzz/register/shrink/recorded-scenario.ts';
 import { asWrite, endTimes } from '../script-of-run.ts';
 

@@ -5,9 +5,9 @@ import { historyBegan } from '../../../../reports/model/node-logs.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { readLogs } from '../../../check/read-watched-nodes.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import { simulatedEpochMs } from '../../../environments/simulator/simulated-clock.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import type { NodeEvent, PointOfNoReturn } from '../../../run/observers/point-of-no-return.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
+import type { NodeEvent, PointOfNoReturn } from '../../../run-directory/point-of-no-return.ts';
+import { simulatedEpochMs } from '../../../simulator/simulated-clock.ts';
 import { messagesIn } from '../../simulation/messages.ts';
 import { savedCalls } from '../../simulation/saved-calls.ts';
 

@@ -18,11 +18,11 @@ import {
 } from '../../../core/process/os-process.ts';
 import { crashLog } from '../../../core/process/process-log.ts';
 import { stateAfter } from '../../../core/process/running-node.ts';
+import { signalProcesses } from '../../../core/process/signal-processes.ts';
 import { type GroupLeader, spawnGroup } from '../../../core/process/spawn-group.ts';
 import type { AskOf, ExitEvent, ReplyTo } from '../agent-protocol.ts';
 import { findForeignListener } from './find-foreign-listener.ts';
 import { loopback } from './free-ports.ts';
-import { signalProcesses } from './signal-processes.ts';
 
 interface NodeProcess {
   readonly node: NodeName;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Stream } from '../../../../core/random.ts';
-import { faultNames } from '../../../../run/nemesis/registry.ts';
+import { faultNames } from '../../../../nemesis/registry.ts';
 import { drawFaults, excludedFaults } from './draw-faults.ts';
 
 it('every registered fault is either drawn or excluded with a reason', () => {

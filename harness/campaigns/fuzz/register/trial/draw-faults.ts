@@ -6,7 +6,7 @@ import {
   type EventFaultName,
   eventFaultNames,
 } from '../../../../../cluster/built-in/simulator/faults/registry.ts';
-import { diskFaults } from '../../../../run/nemesis/machine/disk-faults.ts';
+import { diskFaults } from '../../../../facts/disk-faults.ts';
 
 /**
  * No mutant needs these faults. With `monotonic`, lease reads of some mutants would be stale without their bug, and with `corrupt`,

@@ -3,13 +3,13 @@
 // Then the leadership ends once more while no client writes, and each client reads and writes again. A client without a reply
 // at the end counts as a liveness failure.
 
-import { untilOk } from '../../../../run/generator/feedback.ts';
-import type { OpGenerator } from '../../../../run/generator/generator.ts';
-import { pipe } from '../../../../run/generator/generator.ts';
-import { phases } from '../../../../run/generator/order.ts';
-import { fromFunction, repeat, sequence } from '../../../../run/generator/sources.ts';
-import { eachThread, onThreads } from '../../../../run/generator/threads.ts';
-import { delay, timeLimit } from '../../../../run/generator/timing.ts';
+import { untilOk } from '../../../../generator/feedback.ts';
+import type { OpGenerator } from '../../../../generator/generator.ts';
+import { pipe } from '../../../../generator/generator.ts';
+import { phases } from '../../../../generator/order.ts';
+import { fromFunction, repeat, sequence } from '../../../../generator/sources.ts';
+import { eachThread, onThreads } from '../../../../generator/threads.ts';
+import { delay, timeLimit } from '../../../../generator/timing.ts';
 
 /** Simulated time for the whole phase: the longest time in which a healthy core may serve all clients. */
 export const lastPhaseMs = 20_000;

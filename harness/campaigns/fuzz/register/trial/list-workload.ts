@@ -4,13 +4,13 @@
 import { linearizable } from '../../../../../checkers/linearizability/linearizable.ts';
 import { list } from '../../../../../checkers/objects/list/list-model.ts';
 import { Stream } from '../../../../core/random.ts';
-import { processLimit } from '../../../../run/generator/feedback.ts';
-import { pipe } from '../../../../run/generator/generator.ts';
-import { concurrentKeys } from '../../../../run/generator/keys.ts';
-import { limit } from '../../../../run/generator/order.ts';
-import { fromFunction, repeat } from '../../../../run/generator/sources.ts';
-import { reserve } from '../../../../run/generator/threads.ts';
-import type { Workload } from '../../../../run/workload.ts';
+import { processLimit } from '../../../../generator/feedback.ts';
+import { pipe } from '../../../../generator/generator.ts';
+import { concurrentKeys } from '../../../../generator/keys.ts';
+import { limit } from '../../../../generator/order.ts';
+import { fromFunction, repeat } from '../../../../generator/sources.ts';
+import { reserve } from '../../../../generator/threads.ts';
+import type { Workload } from '../../../../generator/workload.ts';
 import type { Trial } from './trial.ts';
 
 const processesPerKey = 20;

@@ -6,9 +6,9 @@ import type { History } from '../../../../../checkers/history/history.ts';
 import type { Json } from '../../../../../checkers/json.ts';
 import { plural } from '../../../../../checkers/plural.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
-import type { OpGenerator } from '../../../../run/generator/generator.ts';
-import { script } from '../../../../run/generator/script.ts';
-import { faultDescriptions } from '../../../../run/nemesis/registry.ts';
+import type { OpGenerator } from '../../../../generator/generator.ts';
+import { script } from '../../../../generator/script.ts';
+import { faultDescriptions } from '../../../../nemesis/registry.ts';
 
 export const savedFaultsShape = v.pipe(
   v.array(

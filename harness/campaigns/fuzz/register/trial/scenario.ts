@@ -12,10 +12,10 @@ import {
   listedDecisions,
 } from '../../../../../cluster/built-in/simulator/world/decisions.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
-import type { OpGenerator } from '../../../../run/generator/generator.ts';
-import { any } from '../../../../run/generator/parallel.ts';
-import { type ScriptedCall, script } from '../../../../run/generator/script.ts';
-import { sleep } from '../../../../run/generator/timing.ts';
+import type { OpGenerator } from '../../../../generator/generator.ts';
+import { any } from '../../../../generator/parallel.ts';
+import { type ScriptedCall, script } from '../../../../generator/script.ts';
+import { sleep } from '../../../../generator/timing.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const milliseconds = v.pipe(v.number(), v.finite(), v.minValue(0));

@@ -1,7 +1,7 @@
 // Makes the run of a trial tell how to repeat the trial. Pure.
 
 import { shellWords } from '../../../../core/process/shell-words.ts';
-import type { TestRun } from '../../../../run/finished-run.ts';
+import type { TestRun } from '../../../../run-directory/finished-run.ts';
 import type { TrialResult } from './run-trial.ts';
 
 /** `file` replays the trial, if it has a finding. */

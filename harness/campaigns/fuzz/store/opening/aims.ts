@@ -3,8 +3,8 @@
 import type { Json } from '../../../../../checkers/json.ts';
 import type { NodeName } from '../../../../core/environment.ts';
 import type { Role } from '../../../../core/roles.ts';
-import { splitTargets } from '../../../../run/nemesis/fault-targets.ts';
-import { parseRoleTarget } from '../../../../run/nemesis/roles/role-target.ts';
+import { splitTargets } from '../../../../nemesis/fault-targets.ts';
+import { parseRoleTarget } from '../../../../nemesis/roles/role-target.ts';
 import { allowsTarget } from '../draw-targets.ts';
 import { faultOf, type StoreSearch } from '../search-space.ts';
 

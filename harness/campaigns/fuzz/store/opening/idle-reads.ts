@@ -1,7 +1,7 @@
 // The part of the opening whose clients write only after a read has succeeded. A wait for a write is thus a wait for such a read too.
 
-import { awaitWriteCall } from '../../../../run/await-write.ts';
-import { type Conditions, stormFault } from '../../../../run/nemesis/storm/conditions.ts';
+import { type Conditions, stormFault } from '../../../../facts/storm-conditions.ts';
+import { awaitWriteCall } from '../../../../nemesis/await-write.ts';
 import { electionMsOf } from '../draw-load.ts';
 import { affordableElections } from '../storm-trial.ts';
 import { stormFaults } from '../trial-themes.ts';

@@ -3,9 +3,9 @@
 
 import type { NodeName } from '../../../../core/environment.ts';
 import { UsageError } from '../../../../core/errors.ts';
+import { awaitWriteCall } from '../../../../nemesis/await-write.ts';
 import { additions, isTurnedOff } from '../../../../plan/additions/table.ts';
 import { planConfig } from '../../../../plan/plan-config.ts';
-import { awaitWriteCall } from '../../../../run/await-write.ts';
 import { trialConfig } from '../draw-test.ts';
 import type { StoreSearch } from '../search-space.ts';
 import { type Aim, aimAt, atAll, atFollower, firstAim, type OpeningSearch } from './aims.ts';

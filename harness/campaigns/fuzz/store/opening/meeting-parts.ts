@@ -1,7 +1,7 @@
 // The parts of the opening in which a second event strikes inside a fault, or right after it.
 
 import type { NodeName } from '../../../../core/environment.ts';
-import { awaitWriteCall } from '../../../../run/await-write.ts';
+import { awaitWriteCall } from '../../../../nemesis/await-write.ts';
 import { failoverMsOf } from '../draw-load.ts';
 import { type Aim, aimAt, atAnyNode, atLeader, firstAim, type OpeningSearch } from './aims.ts';
 import {

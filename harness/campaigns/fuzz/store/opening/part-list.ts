@@ -1,7 +1,7 @@
 // The parts of the opening after its first trial, in the order in which they run.
 
 import { type Situation, situationNames } from '../../../../../checkers/raft/situations.ts';
-import { isHeldToRaft } from '../../../../run/raft/raft-roles.ts';
+import { isHeldToRaft } from '../../../../facts/raft-roles.ts';
 import { affordableElections } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
 import { idleReads } from './idle-reads.ts';

@@ -1,9 +1,9 @@
 // What the opening of every campaign does: a few short scripts, each aimed at one class of bugs.
 
+import type { TestVersion } from '../../../../facts/additions.ts';
+import { stormFault } from '../../../../facts/storm-conditions.ts';
+import { awaitWriteCall } from '../../../../nemesis/await-write.ts';
 import { settings } from '../../../../plan/settings/settings.ts';
-import type { TestVersion } from '../../../../run/additions.ts';
-import { awaitWriteCall } from '../../../../run/await-write.ts';
-import { stormFault } from '../../../../run/nemesis/storm/conditions.ts';
 import { smallestOf } from '../draw-combination.ts';
 import { affordableMs, assumedTiming } from '../draw-load.ts';
 import type { DrawnSettings } from '../draw-test.ts';

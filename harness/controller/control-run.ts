@@ -1,0 +1,94 @@
+// A control run is the same test without faults. It shows which failures at the end of a run its load and its length explain.
+
+import { join } from 'node:path';
+import type { CheckResult } from '../../checkers/checker.ts';
+import type { ExcusedEvent } from '../../checkers/excused-event.ts';
+import { copyDirectory } from '../core/copy-directory.ts';
+import { nanosPerMs } from '../core/time/clock.ts';
+import type { Control } from '../facts/recorded-facts.ts';
+import { readSavedRun } from '../run-directory/read-run.ts';
+import { judgedRun } from '../verdict/check-run.ts';
+import { controlOf } from '../verdict/checks/control-facts.ts';
+import { controlDirectory, wrongResultsOf } from '../verdict/checks/judge-control.ts';
+import { tooFewCalls, withoutControl, withoutFaults } from '../verdict/excuses/end-excuses.ts';
+import type { JudgedRun } from '../verdict/excuses/excuse.ts';
+import { slowLap } from '../verdict/excuses/listed-excuses.ts';
+import { shortfallOf, stalledWrite } from '../verdict/laps/compare-laps.ts';
+import { controlLapsFor } from '../verdict/laps/weigh-laps.ts';
+import type { Lap } from '../verdict/timeline.ts';
+import type { TestPlan } from './state/test-plan.ts';
+
+/** What a control run that did not reach its end has shown. */
+export const unfinishedControl: Control = { failures: [], errorShares: {}, isPartial: true };
+
+export function needsControl(excused: readonly ExcusedEvent[] = []): boolean {
+  return excused.some(({ excuse }) => [withoutControl, tooFewCalls, slowLap].some(({ id }) => id === excuse));
+}
+
+/** Faults make a run longer, so the control gets the run's actual times. Its records and sessions are then at least as old. */
+export function controlTiming(run: JudgedRun) {
+  const { timeline } = run;
+  const startMs = (phase: string): number => Math.ceil(timeline.timeOf(phase) / nanosPerMs);
+  const [warmUpMs, recoveryMs, recheckMs] = [startMs('main'), startMs('recovery'), startMs('recheck')];
+  const samples = timeline.lastLaps.flatMap((lap) => lapsToRepeat(lap, run) ?? []);
+  return {
+    ...(samples.length > 0 && { extraLaps: controlLapsFor(Math.max(...samples)) }),
+    warmUpMs,
+    timeLimitMs: Math.max(warmUpMs + 1, recoveryMs),
+    ...(recheckMs < Infinity && { quietTimeMs: recheckMs - recoveryMs }),
+  };
+}
+
+/** Undefined unless the control needs more laps: to measure an error, or because laps that wrote may have used up a quota. */
+function lapsToRepeat(lap: Lap, { plan, timeline }: JudgedRun): number | undefined {
+  const isStall = stalledWrite(lap, plan, timeline) !== undefined;
+  const { rises = [], silences = [] } = isStall ? {} : shortfallOf(lap, plan, timeline).weighing;
+  const [, secondLap] = timeline.lapStarts(lap);
+  const hasWritten =
+    secondLap !== undefined && timeline.lastWriteAt(lap.to) > timeline.history.time(secondLap);
+  const mayBeQuota = (isStall || silences.length > 0) && hasWritten && !lap.isLate;
+  return rises.length > 0 || mayBeQuota ? lap.sampledLaps : undefined;
+}
+
+/** Reads the control run in `directory`. One with a violation of its own is copied into the directory of the run that it is for. */
+export async function takeControl(
+  directory: string,
+  result: CheckResult,
+  ofRun: string | undefined,
+): Promise<Control> {
+  const saved = await readSavedRun(directory);
+  const run = judgedRun(saved.plan, saved.history, saved, saved.partial);
+  const listed = result.excused?.filter(({ excuse }) => excuse === withoutFaults.id) ?? [];
+  const control = saved.partial
+    ? unfinishedControl
+    : { ...controlOf(run), ...(listed.length > 0 && { listed }) };
+  if (result.validity !== 'invalid') return control;
+  if (ofRun !== undefined) await copyDirectory(directory, join(ofRun, controlDirectory));
+  const wrongResults = wrongResultsOf(result, run);
+  return {
+    ...control,
+    violation: saved.violation ?? result.summary,
+    ...(wrongResults.length > 0 && { wrongResults }),
+  };
+}
+
+/** The plan of the control run for a run that is not simulated. */
+export function controlPlan(plan: TestPlan, run: JudgedRun, directory: string): TestPlan {
+  const { schedule: _, faultCalls: __, summary, workload, ...rest } = plan;
+  const { warmUpMs, timeLimitMs, quietTimeMs = 0, extraLaps = 0 } = controlTiming(run);
+  const { recheck } = workload;
+  const additions = (summary.additions ?? []).filter((name) => name !== 'control-run' && name !== 'failover');
+  return {
+    ...rest,
+    summary: { ...summary, additions, timeLimitMs, addedWarmUpMs: 0, faults: [], targets: [] },
+    workload: { ...workload, ...(recheck && { recheck: { ...recheck, quietTimeMs } }) },
+    faults: [],
+    warmUpMs,
+    extraLaps,
+    directory,
+    keep: false,
+    failFast: false,
+    // Its error rates are compared with the closing lap's, which gets all calls.
+    avoidRefusals: false,
+  };
+}

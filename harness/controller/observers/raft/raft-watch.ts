@@ -1,0 +1,213 @@
+// Collects Raft's messages while a run lasts, and lets faults wait for one.
+
+import type { Op } from '../../../../checkers/history/operation.ts';
+import type { RaftRecording } from '../../../../checkers/raft/events.ts';
+import type { Environment, NodeName } from '../../../core/environment.ts';
+import type { LeaderClaim } from '../../../core/system.ts';
+import { elapsedMs, nanosPerMs } from '../../../core/time/clock.ts';
+import type { RunTime } from '../../../core/time/run-time.ts';
+import type { TrafficTap } from '../../../core/traffic-tap.ts';
+import { isHeldToRaft, type RaftClaim, type RaftRole, raftRoles } from '../../../facts/raft-roles.ts';
+import type { RecordedFacts } from '../../../facts/recorded-facts.ts';
+import { type AwaitMessage, awaitIntervalMs, type RaftMessages } from '../../../nemesis/raft-messages.ts';
+import { followLogs } from '../../../run-directory/raft/packing/merge-logs.ts';
+import type { Project } from '../../../traffic/protocol.ts';
+import type { TestPlan } from '../../state/test-plan.ts';
+import type { BulkData } from './bulk-transfers.ts';
+import { FileSource } from './file-source.ts';
+import type { MessageSource } from './message-source.ts';
+import { NetworkSource } from './network-source.ts';
+
+/** In real time, reading holds up the clients, so it is done in small portions. */
+const readIntervalMs = { immediate: 1_000, delayed: 200 };
+/** For the bytes that wait in the tap. A store that declares nothing gets the first limit until it has shown a request of Raft. */
+const maxUnreadBytes = { atFirst: 1 << 20, later: 64 << 20 };
+
+const unusableMessage = 'a message could not be used';
+
+export interface WatchedRaft {
+  /** Undefined if no message of Raft was seen. */
+  readonly recording: RaftRecording | undefined;
+  readonly facts: Pick<RecordedFacts, 'raftUnseen' | 'raftObstacle'>;
+}
+
+function projectOf({ system: { folder, protoFiles } }: RaftRole): Project {
+  return { directories: [...new Set([folder ?? process.cwd(), process.cwd()])], protoFiles };
+}
+
+export class RaftWatch implements RaftMessages {
+  readonly #claim: RaftClaim;
+  readonly #time: RunTime;
+  readonly #tap: TrafficTap | undefined;
+  readonly #network: NetworkSource | undefined;
+  readonly #files: FileSource | undefined;
+  readonly #onError: (error: unknown) => void;
+  /** Where the history begins on the environment's clock. */
+  #origin: number | undefined;
+  #nextReadAt = 0;
+  #isProbing: boolean;
+  #hasFailed = false;
+  /** It counts only if the nodes write no files, since `raftMessage` may be meant for their lines alone. */
+  #networkError: unknown;
+  #final: RaftRecording | undefined;
+
+  /** `onError` is called for the first unusable message, at which the recording ends. */
+  constructor(
+    { system, summary }: Pick<TestPlan, 'system' | 'summary'>,
+    { nodes, trafficTap }: Environment,
+    time: RunTime,
+    onError: (error: unknown) => void,
+  ) {
+    const roles = raftRoles(system, summary.nodes);
+    this.#claim = summary;
+    this.#time = time;
+    this.#onError = onError;
+    this.#isProbing = !isHeldToRaft(summary);
+    this.#tap = roles.length > 0 && (!this.#isProbing || trafficTap?.isImmediate) ? trafficTap : undefined;
+    this.#network = this.#tap && new NetworkSource(this.#tap, roles, projectOf);
+    this.#files = summary.declaresRaft && new FileSource(nodes, roles, time);
+  }
+
+  /** Must be called before the nodes start. */
+  async start(): Promise<void> {
+    await this.#tap?.start(this.#isProbing ? maxUnreadBytes.atFirst : maxUnreadBytes.later);
+    this.#tap?.onBacklog?.(() => this.#read());
+  }
+
+  /** Must receive every event of the history, whose times pace the reading. */
+  observe({ time, type, process, f }: Op): void {
+    this.#origin ??= this.#time.now() - time;
+    // By now, a Raft store has elected a leader.
+    const hasServed = type === 'ok' && process !== 'nemesis' && f !== 'read';
+    if (time < this.#nextReadAt && !(this.#isProbing && hasServed)) return;
+    this.#nextReadAt = time + readIntervalMs[this.#tap?.isImmediate ? 'immediate' : 'delayed'] * nanosPerMs;
+    this.#read();
+    if (!this.#isProbing || !hasServed || this.#hasFailed) return;
+    this.#isProbing = false;
+    if (this.#network?.hasRequests !== true) this.#network?.stop('the nodes do not speak Raft');
+    else if (this.#network.cutOffReason === undefined) this.#tap?.setLimit(maxUnreadBytes.later);
+  }
+
+  get isLive(): boolean {
+    const source = this.#source();
+    if (source === undefined || source.cutOffReason !== undefined || this.#hasFailed) return false;
+    if (source === this.#files) return true;
+    // Only a declaration lets a newly readable protocol change the faults, so that saved findings repeat.
+    const { declaresRaft, isKnownRaft } = this.#claim;
+    const mayAim = declaresRaft ?? (!isKnownRaft && this.#network?.hasJsonRequests === true);
+    return mayAim && this.#tap?.isImmediate === true;
+  }
+
+  follow(signal: AbortSignal): AwaitMessage {
+    this.#read();
+    const next = followLogs(this.#source()?.logs ?? []);
+    return async (isWanted, timeoutMs) => {
+      const startedAt = this.#time.now();
+      while (!signal.aborted && elapsedMs(this.#time, startedAt) < timeoutMs) {
+        this.#read();
+        for (let event = next(); event !== undefined; event = next())
+          if (event.kind === 'send' && isWanted(event)) return event;
+        await this.#time.sleep(awaitIntervalMs, signal);
+      }
+      return undefined;
+    };
+  }
+
+  leadersAmong(nodes: readonly NodeName[]): readonly LeaderClaim[] | undefined {
+    this.#read();
+    return this.isLive ? this.#source()?.appends.leadersAmong(nodes, this.#time.now()) : undefined;
+  }
+
+  /** Must be called while the nodes still run, if they do, so that the tap can look at their connections. */
+  async flush(): Promise<void> {
+    if (this.#network?.cutOffReason === undefined) await this.#tap?.flush?.();
+    this.#read();
+  }
+
+  async finish(): Promise<WatchedRaft> {
+    await this.flush();
+    if (!this.#hasFailed) await this.#files?.readRest().catch((error: unknown) => this.#fail(error));
+    this.#files?.removeFiles();
+    if (this.#networkError !== undefined && !this.#files?.hasMessages) this.#fail(this.#networkError);
+    return { recording: this.#final ?? this.recording(), facts: this.#facts() };
+  }
+
+  /** The messages so far, or up to where the recording was cut off; undefined if they are only seen with a delay. */
+  peek(): RaftRecording | undefined {
+    this.#read();
+    return this.#files?.hasMessages || this.#tap?.isImmediate ? this.recording() : undefined;
+  }
+
+  /** Times are on the history's clock. Undefined if the network is not watched. */
+  bulkDataTo(node: NodeName, since: number): BulkData | undefined {
+    const origin = this.#origin ?? 0;
+    const data = this.#network?.bulkTransfers.to(node, since + origin);
+    return data && { bytes: data.bytes, lastSentAt: data.lastSentAt - origin };
+  }
+
+  /** How many events have been read. */
+  get eventCount(): number {
+    return this.#source()?.logs.reduce((sum, { length }) => sum + length, 0) ?? 0;
+  }
+
+  /** Whether the tap has turned out to miss messages, or the nodes' files would take the place of this recording. */
+  async mayBeReplaced({ source }: RaftRecording): Promise<boolean> {
+    await this.flush();
+    return this.#source()?.name !== source || (await this.#files?.hasLinesInContainers()) === true;
+  }
+
+  /** Makes this the run's recording, so that the final check reads the very messages that stopped the run. */
+  endWith(recording: RaftRecording): void {
+    this.#final = recording;
+  }
+
+  /** The events that have been read. It reads no further ones, so it cannot change a simulated run. */
+  recording(): RaftRecording | undefined {
+    const showsExample =
+      this.#claim.declaresRaft && this.#network?.hasUnmappedMessages && !this.#network.isVoid;
+    const source = this.#source() ?? (showsExample ? this.#network : undefined);
+    if (source === undefined) return undefined;
+    const { name, cutOffReason } = source;
+    const events = source.events(this.#origin ?? this.#time.now());
+    return { source: name, events, ...(cutOffReason !== undefined && { isCutOff: true, cutOffReason }) };
+  }
+
+  #facts(): WatchedRaft['facts'] {
+    if (!isHeldToRaft(this.#claim) || this.#files?.hasMessages) return {};
+    if (this.#network === undefined)
+      return { raftUnseen: 'this environment cannot see the traffic between nodes' };
+    const { cutOffReason, isVoid, obstacle } = this.#network;
+    return {
+      ...(cutOffReason !== undefined && { raftUnseen: cutOffReason }),
+      ...(obstacle !== undefined && !isVoid && { raftObstacle: obstacle }),
+    };
+  }
+
+  /** A store that writes its messages down does so because the network does not show them, or not all. */
+  #source(): MessageSource | undefined {
+    if (this.#files?.hasMessages) return this.#files;
+    return this.#network?.hasRequests && !this.#network.isVoid ? this.#network : undefined;
+  }
+
+  #read(): void {
+    if (this.#hasFailed) return;
+    try {
+      this.#files?.read();
+    } catch (error) {
+      return this.#fail(error);
+    }
+    if (this.#files?.hasMessages) return this.#network?.stop('the nodes write their messages down');
+    try {
+      this.#network?.read();
+    } catch (error) {
+      this.#networkError = error;
+      this.#network?.stop(unusableMessage);
+    }
+  }
+
+  #fail(error: unknown): void {
+    this.#hasFailed = true;
+    this.#network?.stop(unusableMessage);
+    this.#onError(error);
+  }
+}

@@ -1,0 +1,81 @@
+// The steps of the nemesis's script.
+
+import type { recheckMark } from '../../../checkers/actions/steps.ts';
+import type { finalTimeoutMark } from '../../../checkers/faults/final-timeout.ts';
+import { adds } from '../../facts/additions.ts';
+import { startSearch } from '../../facts/large-values/size-search.ts';
+import { type OpGenerator, pipe, type Wrapper } from '../../generator/generator.ts';
+import { markedAs } from '../../generator/marks.ts';
+import { phases } from '../../generator/order.ts';
+import { any, during } from '../../generator/parallel.ts';
+import { none, repeat } from '../../generator/sources.ts';
+import { onNemesis } from '../../generator/threads.ts';
+import { sleep } from '../../generator/timing.ts';
+import { awaitingWrites } from '../../nemesis/await-write.ts';
+import type { Fault } from '../../nemesis/nemesis.ts';
+import { outageSchedule } from '../../nemesis/outages.ts';
+import { recoveringOnStall } from './end-on-stall.ts';
+import { withOvertime } from './overtime.ts';
+import type { ScheduleOptions } from './schedule-options.ts';
+
+export type Phase = 'warm-up' | 'main' | 'recovery' | 'final';
+
+/** Phases are recorded in the history, so that it can be checked without the plan. */
+export function begin(phase: Phase | typeof finalTimeoutMark | typeof recheckMark): OpGenerator {
+  return repeat({ f: 'phase', value: phase }, 1);
+}
+
+/** It comes on top of the time limit. */
+export function firstFailover({ faults, failoverTimeoutMs = 0 }: ScheduleOptions): OpGenerator {
+  const failover = faults.find((fault) => fault.failover)?.failover;
+  return failover && failoverTimeoutMs > 0 ? pipe(failover(failoverTimeoutMs), markedAs('failover')) : none;
+}
+
+export function injectFaults(test: ScheduleOptions): OpGenerator {
+  const { schedule, faultCalls, timeLimitMs, warmUpMs, addedWarmUpMs = 0 } = test;
+  const lengthMs = Math.max(0, timeLimitMs + addedWarmUpMs - warmUpMs);
+  if (schedule !== undefined) return schedule;
+  if (faultCalls !== undefined) return during(sleep(lengthMs), faultCalls);
+  const takeover = takeoverOf(test);
+  const faults = test.faults.filter(({ name }) => !takeover?.faults.includes(name));
+  return during(takeover?.schedule(lengthMs) ?? sleep(lengthMs), randomFaults({ ...test, faults }));
+}
+
+function takeoverOf({ faults }: ScheduleOptions): Fault['takeover'] {
+  return faults.find((fault) => fault.takeover)?.takeover;
+}
+
+function randomFaults({ faults, outages }: ScheduleOptions): OpGenerator {
+  return outages ? outageSchedule(faults, outages) : any(...faults.map((fault) => fault.generator));
+}
+
+export function healing({ faults }: ScheduleOptions): readonly OpGenerator[] {
+  return [
+    ...faults.flatMap((fault) => fault.finish ?? []),
+    begin('recovery'),
+    ...faults.map((fault) => fault.recovery),
+    repeat({ f: 'await-leader' }, 1),
+  ];
+}
+
+/** A closing lap that is sure to follow is the last part of this time. */
+export function calm({ calmMs, lap, isStalled }: ScheduleOptions): OpGenerator {
+  return sleep(lap === undefined || isStalled !== undefined ? calmMs : Math.max(0, calmMs - lap.lengthMs));
+}
+
+/** The wrappers that hold the script back until the clients' calls succeed. */
+export function waitingForStore(test: ScheduleOptions): readonly Wrapper[] {
+  const { nodes, faults, failoverTimeoutMs = 0, overtimeMs: timeoutMs = 0, recoveryTimeoutMs = 0 } = test;
+  const { required, progressCalls: writes = required, firstSuccessTimeoutMs = 0 } = test.workload;
+  const sizeSearch = adds(test, 'size-search') ? startSearch(test) : undefined;
+  const waits: Wrapper[] = [];
+  if ((test.schedule ?? takeoverOf(test)) !== undefined || failoverTimeoutMs > 0)
+    waits.push(awaitingWrites({ nodes, writes, timeoutMs }, sizeSearch));
+  if (timeoutMs > 0 || firstSuccessTimeoutMs > 0)
+    waits.push(withOvertime({ maxMs: timeoutMs, firstSuccessTimeoutMs, required, writes }));
+  if (test.endsOnStall) {
+    const stall = { bands: faults.map(({ band }) => band), writes, timeoutMs, recoveryTimeoutMs };
+    waits.push(recoveringOnStall(stall, onNemesis(phases(...healing(test)))));
+  }
+  return waits;
+}

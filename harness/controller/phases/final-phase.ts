@@ -1,0 +1,71 @@
+// The steps that end a run. Each wraps all that comes before it, since most need the earlier events.
+
+import { recheckMark } from '../../../checkers/actions/steps.ts';
+import { finalTimeoutMark } from '../../../checkers/faults/final-timeout.ts';
+import { type OpGenerator, pipe, type Wrapper } from '../../generator/generator.ts';
+import { markedAs } from '../../generator/marks.ts';
+import { informed, phases } from '../../generator/order.ts';
+import { during } from '../../generator/parallel.ts';
+import { none } from '../../generator/sources.ts';
+import { onClients, onNemesis } from '../../generator/threads.ts';
+import { delay, sleep, timeLimit } from '../../generator/timing.ts';
+import { closingLapsOf, traffic } from './client-traffic.ts';
+import { endingIfSilent } from './end-on-stall.ts';
+import { begin, healing } from './fault-script.ts';
+import { withLastLook } from './last-look.ts';
+import type { ScheduleOptions } from './schedule-options.ts';
+
+/** The time in which a deposed leader that is connected again learns of its successor, and gets its writes. */
+const stepDownMs = 2_000;
+
+export function thenFinalReads(test: ScheduleOptions): Wrapper {
+  const { finalGenerator = none, finalSeesAll } = test.workload;
+  const then = finalSeesAll === true ? informed : phases;
+  return (earlier) =>
+    then(phases(earlier, onNemesis(begin('final'))), withinFinalTimeout(finalGenerator, test));
+}
+
+/** After a time without calls, the workload checks again, and makes another lap. */
+export function thenQuietTime(test: ScheduleOptions): Wrapper {
+  const { recheck, lapGenerator } = test.workload;
+  return (earlier) => {
+    if (recheck === undefined) return earlier;
+    const quiet = phases(earlier, sleep(recheck.quietTimeMs), onNemesis(begin(recheckMark)));
+    const rechecked = informed(quiet, withinFinalTimeout(recheck.generator, test));
+    if (lapGenerator === undefined || test.isStalled !== undefined) return rechecked;
+    return informed(rechecked, during(closingLapsOf(test), traffic(lapGenerator, test)));
+  };
+}
+
+/** The wrappers that cut a run short if the store is down, or has missed a write. */
+export function endingEarly(test: ScheduleOptions): readonly Wrapper[] {
+  const { stopOnCrash, doubtedKey, finalMs } = test;
+  const { finalReadsOf } = test.workload;
+  const endings = stopOnCrash === true ? [endingIfSilent] : [];
+  if (doubtedKey === undefined || finalReadsOf === undefined) return endings;
+  const heal = onNemesis(phases(...healing(test), sleep(stepDownMs), begin('final')));
+  const lookAt = (keys: readonly string[]) =>
+    phases(heal, finalCalls(pipe(phases(...keys.map(finalReadsOf)), timeLimit(finalMs))));
+  return [...endings, withLastLook(doubtedKey, lookAt)];
+}
+
+export function thenReadBack({ workload, rate, finalMs }: ScheduleOptions): Wrapper {
+  const { readBacks = [], closingGenerator } = workload;
+  const rounds = closingGenerator
+    ? [closingGenerator]
+    : readBacks.map(({ reads, copies = 1 }) => pipe(reads, delay(1000 / rate / copies), timeLimit(finalMs)));
+  return (earlier) => rounds.reduce((before, calls) => informed(before, finalCalls(calls)), earlier);
+}
+
+function withinFinalTimeout(
+  calls: OpGenerator,
+  { workload, finalMs, extraMs }: ScheduleOptions,
+): OpGenerator {
+  const { finalTimeLimit = timeLimit } = workload;
+  const timeoutMs = (): number => finalMs + (extraMs?.() ?? 0);
+  return pipe(finalCalls(calls), finalTimeLimit(timeoutMs, onNemesis(begin(finalTimeoutMark))));
+}
+
+function finalCalls(calls: OpGenerator): OpGenerator {
+  return pipe(calls, onClients, markedAs('final'));
+}

@@ -1,0 +1,159 @@
+// Waits for one closing lap, and asks for another until the laps settle their comparison with the warm-up. It records what only the
+// running test knows, and leaves the verdict to recovery.ts.
+
+import { awaitRecoveryCall, doubtReason } from '../../../checkers/faults/liveness.ts';
+import type { Op, Process } from '../../../checkers/history/operation.ts';
+import { defined } from '../../core/defined.ts';
+import type { Node } from '../../core/environment.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
+import { logTail } from '../../core/process/process-log.ts';
+import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
+import { crashedReason, type LapSize } from '../../facts/lap-size.ts';
+import type { Tally } from '../../facts/tally.ts';
+import type { NamedNemesis } from '../../nemesis/compose.ts';
+import { failed, skipped } from '../../nemesis/fault-context.ts';
+import type { FaultOutcome } from '../../nemesis/nemesis.ts';
+import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
+import { shortfallOf, stalledWrite } from '../../verdict/laps/compare-laps.ts';
+import { isOpen } from '../../verdict/laps/lost-services.ts';
+import { needsAnotherLap } from '../../verdict/laps/weigh-laps.ts';
+import type { Lap } from '../../verdict/timeline.ts';
+
+const pollMs = 50;
+/** A lap of slow calls ends this much later than planned, with fewer calls. */
+const maxOverrunMs = 2_000;
+/** Longer than clients keep an idle connection, so that the next lap may reach other workers. */
+const maxPauseMs = 5_000;
+/** In a longer pause, the sessions of a system that still serves could expire. */
+const maxIdleMs = 15_000;
+const quotedLines = 3;
+const maxLineLength = 300;
+
+interface Cluster {
+  readonly nodes: readonly Pick<Node, 'name' | 'logFiles'>[];
+  /** The clock of the history. */
+  readonly clock: Clock;
+  readonly timer: Timer;
+  readonly opTimeoutMs: number;
+  readonly timeoutMs: () => number;
+  /** At least this many laps follow the timeout, unless a node is down or has exited. */
+  readonly extraLaps: number;
+  readonly samplesSmallRises?: boolean | undefined;
+  readonly background?: Tally | undefined;
+  readonly judgedSoFar: () => JudgedRun;
+  readonly facts: () => Pick<Lap, 'gone' | 'keepsCrashing'>;
+  /** Whether a crash has already decided the run. An accepted one has not. */
+  readonly hasCrashed: () => boolean;
+}
+
+/** `observe` must receive every event of the history. */
+export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & { observe(op: Op): void } {
+  const { clock, timer, opTimeoutMs, background } = cluster;
+  const rule = cluster.samplesSmallRises ? {} : { acceptsUsualErrors: true, ...defined({ background }) };
+  const open = new Map<Process, number>();
+  /** The calls of the current lap, and the index at which it began. */
+  let calls = 0;
+  let from = 0;
+  /** The laps of the current wait that began after its timeout. */
+  let sampledLaps = 0;
+  let isDown = false;
+  return {
+    name: awaitRecoveryCall,
+    observe({ process, type, index }) {
+      if (process === 'nemesis') {
+        calls = 0;
+        from = index;
+      } else if (type === 'invoke') {
+        calls++;
+        open.set(process, index);
+      } else open.delete(process);
+    },
+    nemesis: {
+      fs: [awaitRecoveryCall],
+      timeoutMs: size.lengthMs + maxOverrunMs + 2 * opTimeoutMs + 60_000,
+      invoke: async (_, signal) => (isDown ? skipped('the system has not recovered') : awaitLap(signal)),
+      restore: async () => skipped('there is nothing to heal'),
+    },
+  };
+
+  /** Waits until the lap's calls have been made, and have completed. */
+  async function awaitCalls(signal: AbortSignal): Promise<void> {
+    const endsAt = clock.now() + (size.lengthMs + maxOverrunMs) * nanosPerMs;
+    await timer.sleep(size.lengthMs, signal);
+    const isMade = (): boolean => calls >= size.calls || clock.now() >= endsAt;
+    while (!signal.aborted && !isMade()) await timer.sleep(pollMs, signal);
+    const last = Math.max(...open.values());
+    while (!signal.aborted && Math.min(...open.values()) <= last) await timer.sleep(pollMs, signal);
+  }
+
+  async function awaitLap(signal: AbortSignal): Promise<FaultOutcome> {
+    const startedAt = clock.now();
+    await awaitCalls(signal);
+    if (signal.aborted) return skipped('interrupted');
+    const outcome = outcomeOfLap(startedAt);
+    if (outcome.status !== 'skipped') sampledLaps = 0;
+    return outcome;
+  }
+
+  function outcomeOfLap(startedAt: number): FaultOutcome {
+    const { plan, timeline } = cluster.judgedSoFar();
+    const { gone, keepsCrashing } = cluster.facts();
+    const facts = {
+      gone,
+      keepsCrashing: keepsCrashing && timeline.hasExitAfterHeal,
+      to: timeline.history.length,
+    };
+    const lap = timeline.lapAt(from, { ...facts, ...rule });
+    const isStall = stalledWrite(lap, plan, timeline) !== undefined;
+    if (cluster.hasCrashed()) return skipped(crashedReason, isStall ? { crashed: true } : {});
+    const timeoutMs = cluster.timeoutMs();
+    const since = timeline.recoveringSince(lap, isStall);
+    const ms = Math.round((clock.now() - since) / nanosPerMs);
+    // However long a lap takes, the system has the whole timeout before one counts against it.
+    const isOverdue = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
+    if (isOverdue || sampledLaps > 0) sampledLaps++;
+    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, ...rule }) };
+    const pauseMs = Math.min(ms / 4, timeoutMs - ms);
+    isDown = isStall && isOverdue;
+    if (isStall) return isOverdue ? notRecovered(cluster, evidence) : again('not yet', pauseMs);
+
+    const { weighing, lost, isIncomplete, slowdowns } = shortfallOf({ ...lap, sampledLaps }, plan, timeline);
+    if (weighing.wasClean && isIncomplete && !isOverdue) return again('some calls were left out', 0);
+    const notYet = again(
+      weighing.isInDoubt ? doubtReason : 'not yet',
+      weighing.silences.length > 0 ? pauseMs : Math.min(pauseMs, maxIdleMs),
+    );
+    const sample = { laps: sampledLaps, ms: ms - timeoutMs, callsPerLap: size.calls };
+    if (needsAnotherLap(weighing, sample, traitsOf(plan.environment).hasVirtualTime))
+      return weighing.wasClean ? again('confirming', Math.min(ms / 4, maxPauseMs)) : notYet;
+    isDown = lost.some(({ partial, refusal }) => (partial ?? refusal) === undefined);
+    const isUndisturbed = !isDown && timeline.firstServerExitAt === Infinity;
+    if (isUndisturbed && sampledLaps < cluster.extraLaps) return notYet;
+    if (lost.some((each) => !isOpen(each))) return notRecovered(cluster, evidence);
+    // A slow lap is no failure, so its pauses grow faster.
+    if (slowdowns.length > 0 && !isOverdue)
+      return again('far slower than the warm-up', Math.min(ms, timeoutMs - ms));
+    return { status: 'applied', evidence: { ...evidence, ms, ...(slowdowns.length > 0 && { slowdowns }) } };
+  }
+}
+
+function again(reason: string, pauseMs: number): FaultOutcome {
+  return skipped(reason, { pauseMs: Math.ceil(Math.max(0, pauseMs)) });
+}
+
+function notRecovered(cluster: Cluster, evidence: FaultOutcome['evidence']): FaultOutcome {
+  const timeoutMs = cluster.timeoutMs();
+  const lastLines = Object.fromEntries(
+    cluster.nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]),
+  );
+  return failed(`the laps did not do as well as the warm-up within ${timeoutMs} ms`, {
+    ...evidence,
+    timeoutMs,
+    lastLines,
+  });
+}
+
+function lastLinesOf(file: string | undefined): string[] {
+  const lines = file === undefined ? [] : logTail(file, 0).split('\n');
+  return lines.flatMap((line) => line.trim().slice(0, maxLineLength) || []).slice(-quotedLines);
+}

@@ -1,0 +1,394 @@
+// The state of a run: its history as it grows, stages, problems and exits, kept in run.json from the start.
+
+import { addAbortListener } from 'node:events';
+import { actions } from '../../../checkers/actions/steps.ts';
+import type { CheckResult } from '../../../checkers/checker.ts';
+import { type History, HistoryBuilder } from '../../../checkers/history/history.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { countInvocations } from '../../../checkers/history/operation-kinds.ts';
+import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
+import type { RaftRecording } from '../../../checkers/raft/events.ts';
+import type * as api from '../../api/run.ts';
+import type { HarnessMeasures, HarnessProblem, StageTiming } from '../../api/run.ts';
+import type { Environment, MessageCount } from '../../core/environment.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
+import { EnvironmentError, ImpossibleFaultError } from '../../core/errors.ts';
+import { writeErrorText } from '../../core/full-disk.ts';
+import { awaiting } from '../../core/process/exit-guard.ts';
+import { errorLine } from '../../core/process/process-log.ts';
+import { shellWords } from '../../core/process/shell-words.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { RunTime } from '../../core/time/run-time.ts';
+import { adds } from '../../facts/additions.ts';
+import type { Assertion } from '../../facts/assertions.ts';
+import type { BrokenCheck, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { provenance } from '../../run-directory/provenance.ts';
+import { raftEvidenceOf } from '../../run-directory/raft/raft-evidence.ts';
+import type { RunKeeper } from '../../run-directory/run-directory.ts';
+import { judgedRun } from '../../verdict/check-run.ts';
+import { crashesOf, plainExit } from '../../verdict/checks/crashes.ts';
+import { conclude } from '../../verdict/conclude.ts';
+import type { Verdict } from '../../verdict/ending.ts';
+import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
+import { ClientBugs } from '../../verdict/notes/client-bugs.ts';
+import { type FailFast, failFast } from './fail-fast.ts';
+import { overload, overloadNote } from './overload-note.ts';
+import { type Interruption, isLostWithJob, isStoppedWithJob } from './stopped-job.ts';
+import type { RunObserver, TestPlan } from './test-plan.ts';
+import type { UncaughtErrors } from './uncaught-errors.ts';
+
+/** A stage that failed sooner than this did not time out, so the machine's load is not the cause. */
+const minSlowStageMs = 3_000;
+
+export interface RunOptions extends api.RunOptions {
+  readonly observer?: RunObserver;
+  /** Uncaught errors of the run and its reports; see {@link survivingErrors}. */
+  readonly uncaught?: UncaughtErrors;
+}
+
+/** Creates the run's storage. `onWriteError` is called if the history cannot be written. */
+export type KeeperMaker<Keeper extends RunKeeper = RunKeeper> = (
+  startedAt: Date,
+  onWriteError: (error: EnvironmentError) => void,
+) => Keeper;
+
+export class RunState<Keeper extends RunKeeper = RunKeeper> {
+  readonly directory: Keeper;
+  readonly problems: HarnessProblem[] = [];
+  /** Observations besides the history, for run.json. Each is absent where the system or the environment does not provide it. */
+  readonly seen: { -readonly [Fact in Exclude<keyof RecordedFacts, 'exits'>]?: RecordedFacts[Fact] } & {
+    messageCounts?: readonly MessageCount[];
+    heldAtEnd?: readonly string[];
+    assertions?: readonly Assertion[];
+    commandWords?: readonly string[];
+    raftFindings?: RaftFindings;
+  } = {};
+  readonly exits: RecordedExit[] = [];
+  /** It has a file of its own. */
+  raftRecording: RaftRecording | undefined;
+  readonly observer: RunObserver;
+  /** Aborted by the user. */
+  readonly signal: AbortSignal;
+  /** Aborted by the user, the loss of the environment, a problem, a violation with --fail-fast, or a crash with --stop-on-crash: operations end. */
+  readonly ending: AbortSignal;
+  readonly onEnvironment: (environment: Environment) => void;
+  currentStage = 'start';
+  lastOpTime: number | undefined;
+  /** The first stage that threw. */
+  failedStage: string | undefined;
+  readonly #warnings: string[] = [];
+  /** When the whole environment was lost, and how many problems came before. */
+  #lost: { readonly atMs: number; readonly problems: number } | undefined;
+  /** Only if the run's processes may have got the same signal. */
+  #interruption: Interruption | undefined;
+  readonly #stopListening: Disposable | undefined;
+  #isComplete = false;
+  readonly #plan: TestPlan;
+  readonly #history = new HistoryBuilder();
+  readonly #loss = new AbortController();
+  readonly #crash = new AbortController();
+  readonly #problem = new AbortController();
+  readonly failFast: FailFast | undefined;
+  readonly #uncaught: UncaughtErrors | undefined;
+  readonly #clientBugs = new ClientBugs();
+  readonly #madeAt = new Date();
+  #now: () => number;
+  readonly #stages: StageTiming[] = [];
+  #versions: Readonly<Record<string, string>> = {};
+
+  constructor(plan: TestPlan, options: RunOptions, makeKeeper: KeeperMaker<Keeper>) {
+    const { observer = {}, signal = new AbortController().signal, uncaught, onEnvironment } = options;
+    const note = (text: string) => observer.note?.(text);
+    this.#plan = plan;
+    // Virtual time does not pass before the environment is up.
+    this.#now = plan.environment.epochMs === undefined ? () => performance.now() : () => 0;
+    this.observer = observer;
+    this.signal = signal;
+    this.onEnvironment = onEnvironment ?? (() => {});
+    const canLookAgain = adds(plan.summary, 'last-look') && plan.script === undefined;
+    this.failFast = plan.failFast === true ? failFast(plan.liveChecker, note, canLookAgain) : undefined;
+    this.#uncaught = uncaught;
+    if (uncaught !== undefined) uncaught.onNote = note;
+    if (uncaught !== undefined && plan.summary.checker?.checker === actions)
+      uncaught.onFailedAssertion = (text) =>
+        this.problem('operations', `an assertion failed, but no action or property awaited it: ${text}`);
+    const ends = [
+      signal,
+      this.#loss.signal,
+      this.#crash.signal,
+      this.#problem.signal,
+      this.failFast?.signal,
+      uncaught?.bug,
+    ];
+    this.ending = AbortSignal.any(ends.filter((end) => end !== undefined));
+    if (!traitsOf(plan.summary.environment).hasVirtualTime && plan.summary.isAttached !== true)
+      this.#stopListening = addAbortListener(signal, () => {
+        this.#interruption = { atMs: performance.now(), lastOpTime: this.lastOpTime };
+      });
+    this.directory = makeKeeper(this.#madeAt, (error) => this.abort(error));
+  }
+
+  async open(): Promise<void> {
+    if (this.directory.path !== undefined) {
+      this.observer.folder?.(this.directory.path);
+      // A new commit must not change a simulated run.
+      if (this.#plan.environment.simulatesController !== true) this.#versions = await provenance();
+    }
+    this.#write({ completed: false });
+  }
+
+  /** Records an op in memory for the checker and on disk in case of a crash, and notifies observers. */
+  record(op: Op): void {
+    this.#history.append(op);
+    const userError = op.error && this.#clientBugs.add(op.error);
+    if (userError !== undefined) this.observer.note?.(userError);
+    this.lastOpTime = op.time;
+    this.directory.record?.(op);
+    this.observer.op?.(op);
+    this.failFast?.watch(op);
+  }
+
+  history(): History {
+    return this.#history.build();
+  }
+
+  /** From now on stages are timed by the environment's virtual time, if it has one. */
+  timeBy(time: RunTime): void {
+    if (this.#plan.environment.epochMs !== undefined) this.#now = () => time.now() / nanosPerMs;
+  }
+
+  addBrokenCheck(broken: BrokenCheck): void {
+    this.seen.brokenChecks = [...(this.seen.brokenChecks ?? []), broken];
+  }
+
+  /** Saves what has been recorded, for a run that a violation keeps from ending. */
+  saveUnfinished(broken: BrokenCheck): void {
+    this.addBrokenCheck(broken);
+    this.directory.closeHistory();
+    this.#write({ completed: false });
+  }
+
+  /** Earlier entries win, so that a store named `node` does not replace the version of Node.js. */
+  addVersions(more: Readonly<Record<string, string>>): void {
+    this.#versions = { ...this.#versions, ...more, ...this.#versions };
+    this.#write({ completed: false });
+  }
+
+  async stage<T>(name: string, work: () => Promise<T>): Promise<T> {
+    this.currentStage = name;
+    this.observer.stage?.(name);
+    const begun = this.#now();
+    using _ = awaiting(`the stage "${name}"`);
+    try {
+      return await work();
+    } catch (error) {
+      this.failedStage ??= name;
+      throw error;
+    } finally {
+      this.#stages.push({ stage: name, ms: Math.round(this.#now() - begun) });
+    }
+  }
+
+  problem(stage: string, error: unknown): void {
+    const { node, log = [] } = error instanceof EnvironmentError ? error : {};
+    const message = error instanceof Error ? error.message : String(error);
+    this.problems.push({
+      stage,
+      message,
+      ...(node === undefined ? {} : { node }),
+      ...(log.length === 0 ? {} : { log }),
+      ...(error instanceof ImpossibleFaultError && { impossibleFault: error.fault }),
+    });
+    // A failed start ends the run, and its verdict quotes the message.
+    if (stage !== 'system up' && stage !== 'environment up') this.observer.note?.(`${stage}: ${message}`);
+  }
+
+  /** Ends operations because of a failure of the environment; the recorded part is checked. */
+  endFor(error: EnvironmentError): void {
+    if (this.isAborted) return;
+    this.problem('environment', error);
+    this.#loss.abort();
+  }
+
+  /** Ends the run because its whole environment is gone, which may be why processes exited. */
+  abort(error: EnvironmentError): void {
+    if (this.isAborted) return;
+    const { crashes } = this;
+    this.#lost = { atMs: performance.now(), problems: this.problems.length };
+    this.endFor(error);
+    for (const { node, lastWords } of crashes) {
+      if (node === error.node) continue;
+      const message = `${node} crashed: ${errorLine(lastWords)}`;
+      this.problems.push({ stage: 'environment', node, message });
+    }
+  }
+
+  /** Ends operations after a problem that leaves the environment intact, so that everything is still collected and checked. */
+  endForProblem(): void {
+    this.#problem.abort();
+  }
+
+  /** Ends the run for a crash during its start, or with --stop-on-crash. */
+  endForCrash(): void {
+    this.#crash.abort();
+  }
+
+  /** It has no exits if the environment was lost. Those are listed as problems. */
+  get facts(): RecordedFacts & RunState['seen'] {
+    const exits = this.#lost === undefined ? this.exits.filter((exit) => !this.#isStoppedWithJob(exit)) : [];
+    return { ...this.seen, exits };
+  }
+
+  #isStoppedWithJob(exit: RecordedExit): boolean {
+    return this.#interruption !== undefined && isStoppedWithJob(exit, this.#interruption);
+  }
+
+  /** What the interrupting signal did to the nodes and the environment is a note, and no failure. */
+  #noteEffectsOfSignal(): void {
+    this.#stopListening?.[Symbol.dispose]();
+    const stopped = this.exits
+      .filter((exit) => this.#isStoppedWithJob(exit))
+      .map(({ node }) => `${node} exited`);
+    const [lost, interruption] = [this.#lost, this.#interruption];
+    const effects =
+      lost && interruption && isLostWithJob(lost.atMs, interruption)
+        ? this.problems.splice(lost.problems)
+        : [];
+    for (const text of new Set([...stopped, ...effects.map(({ message }) => message)]))
+      this.#warnings.push(`when the run was interrupted, ${text}`);
+  }
+
+  judgedSoFar(): JudgedRun {
+    return judgedRun(this.#plan.summary, this.history(), this.facts, !this.#isComplete);
+  }
+
+  /** The exits that nothing excuses. */
+  get crashes(): readonly RecordedExit[] {
+    return this.facts.exits.length === 0 ? [] : crashesOf(this.judgedSoFar());
+  }
+
+  get isAborted(): boolean {
+    return this.#loss.signal.aborted;
+  }
+
+  /** Stopped by a crash, with --stop-on-crash. */
+  get isStoppedByCrash(): boolean {
+    return this.#crash.signal.aborted;
+  }
+
+  /** Stopped by the user or by the loss of its environment: the cluster is not kept. */
+  get isCutOff(): boolean {
+    return this.signal.aborted || this.isAborted;
+  }
+
+  /** Shows a warning now, and saves it for the report. */
+  warn(text: string): void {
+    this.#warnings.push(text);
+    this.observer.note?.(text);
+  }
+
+  /** With --fail-fast, ends operations because of a violation that the history does not show. */
+  endForViolation(sentence: string): void {
+    if (!this.ending.aborted) this.failFast?.stop(sentence);
+  }
+
+  finish(
+    history: History,
+    result: CheckResult,
+    measures: HarnessMeasures | undefined,
+    remarks: readonly string[],
+  ): TestRun {
+    const { summary: plan, checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes } = this.#plan;
+    const { path } = this.directory;
+    const { messageCounts, heldAtEnd } = this.seen;
+    this.#noteEffectsOfSignal();
+    const interrupted = this.signal.aborted;
+    const partial = this.ending.aborted || measures === undefined;
+    this.#isComplete = !partial;
+    const endedEarly = this.failFast?.found();
+    const verdict = conclude({
+      result,
+      problems: this.problems,
+      interrupted,
+      partial,
+      ...(endedEarly !== undefined && { endedEarly }),
+      operations: countInvocations(history),
+      plan,
+      ...(path !== undefined && {
+        repetition: { command: shellWords(['faultline', 'check', path]), timeMs, memoryBytes },
+      }),
+    });
+    const notes = [
+      ...(this.#plan.notes ?? []),
+      ...this.#warnings,
+      ...this.#causes(verdict),
+      ...remarks,
+      ...this.#clientBugs.notes(),
+      ...(this.#uncaught?.notes() ?? []),
+    ];
+    const ended = {
+      verdict,
+      stages: this.#stages,
+      problems: this.problems,
+      ...(notes.length > 0 && { notes }),
+      ...(measures && { measures }),
+    };
+    this.#write({
+      completed: !partial,
+      // Why it ended early, for later checks.
+      ...(interrupted && { interrupted }),
+      ...(endedEarly !== undefined && { endedEarly }),
+      ...ended,
+    });
+    return {
+      plan,
+      history,
+      result,
+      ...ended,
+      ...(messageCounts && { messageCounts }),
+      ...(heldAtEnd && { heldAtEnd }),
+      ...raftEvidenceOf(this.seen.raftFindings, this.raftRecording),
+      ...this.#dates,
+      versions: this.#versions,
+    };
+  }
+
+  /** Suggests overload as the cause of a slow run, except in virtual time, which load cannot affect. */
+  #causes({ conclusion }: Verdict): readonly string[] {
+    const failed = this.#stages.find(({ stage }) => stage === this.failedStage);
+    const wasSlow =
+      conclusion === 'unknown' || (this.problems.length > 0 && (failed?.ms ?? Infinity) >= minSlowStageMs);
+    if (!wasSlow || traitsOf(this.#plan.summary.environment).hasVirtualTime) return [];
+    return [overloadNote(overload(), this.problems) ?? []].flat();
+  }
+
+  get #dates(): Pick<TestRun, 'startedAt' | 'madeAt'> {
+    const madeAt = this.#madeAt.toISOString();
+    const { epochMs } = this.#plan.environment;
+    return epochMs === undefined
+      ? { startedAt: madeAt }
+      : { startedAt: new Date(epochMs).toISOString(), madeAt };
+  }
+
+  #write(more: object): void {
+    try {
+      this.directory.writeRun({
+        format: 1,
+        plan: this.#plan.summary,
+        checker: this.#plan.checker.name,
+        ...this.#dates,
+        versions: this.#versions,
+        unexpectedExits: this.crashes.map(plainExit),
+        ...this.facts,
+        ...more,
+      });
+    } catch (cause) {
+      this.abort(
+        new EnvironmentError(`cannot write run.json to ${this.directory.path}: ${writeErrorText(cause)}`, {
+          cause,
+        }),
+      );
+    }
+  }
+}

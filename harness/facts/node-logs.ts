@@ -1,0 +1,51 @@
+// What a run keeps of its nodes' logs.
+
+import type { Command } from '../core/environment.ts';
+import { stableLine } from '../core/process/crash-site.ts';
+
+/** What a node had logged when a fault gave it a reason to panic. */
+export interface LogMark {
+  /** The size of log.txt. */
+  readonly logBytes: number;
+  /** The forbidden lines in its other logs. */
+  readonly forbiddenLines: readonly string[];
+}
+
+export const maxLinesPerNode = 20;
+
+/** No user accepts this many signatures one by one, so further ones cannot change a verdict. */
+const maxSignaturesOfNode = 500;
+
+export const maxLineLength = 2_000;
+
+/** Keeps the first few lines, and after them the first of each signature, so that an accepted line cannot crowd out another. */
+export function lineLimit(): (line: string) => boolean {
+  const signatures = new Set<string>();
+  let count = 0;
+  return (line) => {
+    const known = signatures.size;
+    if (known < maxSignaturesOfNode) signatures.add(stableLine(line));
+    return ++count <= maxLinesPerNode || signatures.size > known;
+  };
+}
+
+/** The forbidden lines of a log, as a {@link LogMark} holds them. */
+export function matchingLines(log: string, patterns: readonly RegExp[]): readonly string[] {
+  const lines = log.split(/\r\n?|\n/).filter((line) => matchesAny(line, patterns));
+  return lines.filter(lineLimit()).map((line) => line.slice(0, maxLineLength));
+}
+
+/** Uses search(), because test() on a global pattern would resume after its last match. */
+export function matchesAny(line: string, patterns: readonly RegExp[]): boolean {
+  return patterns.some((pattern) => line.search(pattern) !== -1);
+}
+
+/** Larger logs are truncated to their tail, which matters most. */
+const maxBytes = 16 * 2 ** 20;
+
+export function tailOfLog(file: string): Command {
+  return { argv: ['tail', '-c', String(maxBytes), file] };
+}
+
+/** Beside a node's log, with the times at which that grew. */
+export const arrivalsFile = 'log-arrivals.jsonl';

@@ -1,0 +1,39 @@
+// The plan of a run as plain data. A member that is declared here is not part of the library's types.
+
+import type * as api from '../api/run.ts';
+import type { MisspelledField } from '../core/system.ts';
+import type { PlannedAdditions } from './additions.ts';
+
+/** The run's plan, as written to run.json. */
+export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
+  /** The user did not choose the quiet time, and so has not claimed that the properties outlast it. */
+  readonly isQuietTimeDefault?: true;
+  /** The functions whose success shows that the system has recovered. Versions up to 0.4.0 did not store them. */
+  readonly progressCalls?: readonly string[];
+  /** The functions that the closing lap compares with the warm-up. Absent in the built-in simulator, and up to version 0.5.0. */
+  readonly lapCalls?: readonly string[];
+  /** The length of the opening lap, if the warm-up was too short for it. It then comes on top of the warm-up and the time limit. */
+  readonly addedWarmUpMs?: number;
+  /** The nodes with `syncsLater`, if the test has power losses. Versions up to 0.4.0 did not store them. */
+  readonly unsyncedNodes?: readonly string[];
+  /** The size to which the values of some keys were padded. */
+  readonly largeValueBytes?: number;
+  /** Some nodes declare that they implement Raft. */
+  readonly declaresRaft?: true;
+  /** The system is built in or bundled, and is held to Raft's rules as far as its messages can be read. */
+  readonly isKnownRaft?: true;
+  /** The adapter declares that a `cas` is refused only if the value differs. */
+  readonly strictCas?: true;
+  /** The adapter declares that no node ever takes over from the primary. */
+  readonly hasFixedPrimary?: true;
+  /** Absent if the adapter has none. */
+  readonly misspelledFields?: readonly MisspelledField[];
+  /** Present if the test can show a failover: how long its first one waits, or 0 if it begins with none. */
+  readonly failoverTimeoutMs?: number;
+  /** How long a healthy majority may serve nothing. Versions up to 0.6.0 did not store it. */
+  readonly recoveryTimeoutMs?: number;
+  /** The nodes of the roles that declare `availableWithMajority`. */
+  readonly nodesAvailableWithMajority?: readonly string[];
+  /** Other tooling has started the cluster. */
+  readonly isAttached?: true;
+}

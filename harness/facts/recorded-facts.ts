@@ -1,0 +1,150 @@
+// What a run records besides its history, from which its verdict follows. None of it says whether the system did right.
+
+import type { Wait } from '../../checkers/actions/doubts.ts';
+import type { ExcusedEvent, LoggedException } from '../../checkers/excused-event.ts';
+import type { NodeName, UnexpectedExit } from '../core/environment.ts';
+import type { Obstacle } from '../traffic/payload.ts';
+import { failingDiskFaults } from './disk-faults.ts';
+import type { PlanSummary } from './plan-summary.ts';
+import type { Tally } from './tally.ts';
+
+/** The states into which faults put a node, as far as they bear on its exits. */
+export const exitConditions = [...failingDiskFaults, 'damaged', 'removed', 'joining'] as const;
+export type ExitCondition = (typeof exitConditions)[number];
+
+export interface RecordedExit extends UnexpectedExit {
+  readonly stage: 'startup' | 'operations' | 'shutdown';
+  /** On the history's clock, in nanoseconds. Absent outside of the operations. */
+  readonly at?: number;
+  readonly conditions?: readonly ExitCondition[];
+  /** Its restart policy starts it again. */
+  readonly isSupervised?: true;
+  /** The node is declared as a job, or has not yet shown itself to be a server. */
+  readonly mayBeJob?: true;
+  /** The nodes that it was known to use. */
+  readonly uses?: readonly NodeName[];
+  /** The used nodes that were not healthy right after the exit. */
+  readonly downServices?: readonly NodeName[];
+}
+
+/** What was seen of a node after the last heal. */
+export interface NodeReturn {
+  readonly node: NodeName;
+  readonly role: string;
+  /** `crashed`: it is down after a crash. */
+  readonly state: 'back' | 'crashed' | 'down';
+  /** A clause about the node, such as `it fails its health check`. */
+  readonly detail: string;
+  readonly conditions?: readonly ExitCondition[];
+}
+
+/** A node whose position in the log stayed behind what was committed at the last heal. */
+export interface LaggingFollower {
+  readonly node: NodeName;
+  readonly index: number;
+  readonly owed: number;
+  /** For how long it did not advance. */
+  readonly waitedMs: number;
+  /** The repeated messages, if a loop with its leader ended the wait. */
+  readonly snapshots?: number;
+  readonly refusals?: number;
+  /** The bulk data that it was sent meanwhile. */
+  readonly sentBytes?: number;
+  /** Why it may have caught up without being seen to, as a clause. */
+  readonly unseen?: string;
+}
+
+/** A node that was seen neither to catch up after the last heal, nor to stay behind. */
+export interface UncheckedFollower {
+  readonly node: NodeName;
+  /** What used to show its position. */
+  readonly source: 'status' | 'messages';
+  /** Why the recording of messages ended early, as a clause. */
+  readonly cutOffReason?: string;
+}
+
+export interface ForbiddenLine {
+  readonly node: string;
+  /** Relative to the run directory. */
+  readonly file: string;
+  /** 1-based. */
+  readonly line: number;
+  readonly text: string;
+  /** The line and its surrounding lines. */
+  readonly context: readonly string[];
+}
+
+/** A rule that the run broke outside its history: one that only the built-in simulator can check, or that of the first write. */
+export interface BrokenCheck {
+  readonly check: string;
+  /** Absent if the check has only one rule. */
+  readonly rule?: string;
+  readonly sentence: string;
+}
+
+/** What the same test showed at its end without faults. */
+export interface Control {
+  /** The signatures of its late failures. */
+  readonly failures: readonly string[];
+  /** Those that began some time after a crash. They are not among `failures`. */
+  readonly afterCrash?: readonly string[];
+  /** Its laps after the recovery timeout, before and after the quiet time. In place of laps that followed an exit, its calls before that. */
+  readonly calls?: { readonly closing: Tally; readonly late: Tally };
+  readonly hasExited?: true;
+  /** By signature, the share of the writes that a node lacked. Versions up to 0.7.0 added the shares of errors. */
+  readonly errorShares: Readonly<Record<string, number>>;
+  /** By kind of call that stayed slow, its median in the last closing lap. */
+  readonly slowMs?: Readonly<Record<string, number>>;
+  /** By property, how long it took to hold. */
+  readonly waits?: Readonly<Record<string, Wait>>;
+  /** The reason for its verdict, if that was a violation. */
+  readonly violation?: string;
+  /** They count against the run that it is for. Versions up to 0.7.0 did not record them. */
+  readonly wrongResults?: readonly BrokenCheck[];
+  /** The failures at its end, as it listed them. */
+  readonly listed?: readonly ExcusedEvent[];
+  /** It did not reach its end, and so shows nothing. */
+  readonly isPartial?: true;
+}
+
+/** Each is a member of run.json. */
+export interface RecordedFacts {
+  /** Every exit that no fault brought about. */
+  readonly exits: readonly RecordedExit[];
+  /** Absent if the system declares no forbidden log lines. */
+  readonly forbiddenLines?: readonly ForbiddenLine[];
+  /** How many lines were searched for them. Absent up to version 0.7.0. */
+  readonly searchedLogLines?: number;
+  /** The forbidden lines that a node logged once a disk fault had reached it. */
+  readonly linesAfterDiskFaults?: readonly ForbiddenLine[];
+  /** Absent if the run ended early, in the built-in simulator, and in runs of earlier versions. */
+  readonly nodeReturns?: readonly NodeReturn[];
+  readonly laggingFollowers?: readonly LaggingFollower[];
+  readonly uncheckedFollowers?: readonly UncheckedFollower[];
+  /** By node, the nodes that it used at the end of the run. Absent: every node uses all others. */
+  readonly usedNodes?: Readonly<Record<NodeName, readonly NodeName[]>>;
+  /** The nodes that a crash had left down at the end of the run. */
+  readonly crashedNodes?: readonly NodeName[];
+  readonly loggedExceptions?: readonly CountedException[];
+  /** The nodes that did not stop in time at the end of the run. */
+  readonly hungAtEnd?: readonly NodeName[];
+  /** The nodes with an empty data directory at the end of a run that may kill nodes. */
+  readonly nodesWithoutFiles?: readonly NodeName[];
+  /** The names that the adapter read from `node.settings` without declaring them. */
+  readonly undeclaredSettings?: readonly string[];
+  /** The names in `--settings` that the adapter never read. */
+  readonly unreadSettings?: readonly string[];
+  /** Why the environment could not show all of a Raft store's messages, as a clause. */
+  readonly raftUnseen?: string;
+  /** Why some of its traffic could not be read. */
+  readonly raftObstacle?: Obstacle;
+  readonly brokenChecks?: readonly BrokenCheck[];
+  /** Absent if the run needed no control run. */
+  readonly control?: Control;
+}
+
+export type JudgedPlan = Pick<PlanSummary, 'nodes' | 'faults' | 'environment'> & Partial<PlanSummary>;
+
+export interface CountedException extends LoggedException {
+  readonly count: number;
+}

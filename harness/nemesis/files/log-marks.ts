@@ -1,0 +1,96 @@
+// A panic is a correct response to damaged data or a failed disk call. These marks separate what a node logged and
+// asserted before that from what it did afterwards.
+
+import { stat } from 'node:fs/promises';
+import * as v from 'valibot';
+import { type FaultOnNode, faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
+import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import type { Node } from '../../core/environment.ts';
+import { systemOfNode } from '../../core/system-roles.ts';
+import { collectAssertions, type IsExcused } from '../../facts/assertions.ts';
+import { diskFaults } from '../../facts/disk-faults.ts';
+import { type LogMark, matchingLines, tailOfLog } from '../../facts/node-logs.ts';
+import type { Details, FaultContext } from '../fault-context.ts';
+
+const damagingCalls = [
+  { from: ['corrupt'], to: ['mend'] },
+  ...diskFaults.flatMap(({ disk, inject, heal }) =>
+    disk === 'slows' ? [] : { from: [inject.action], to: [heal.action] },
+  ),
+];
+
+const markSchema = v.object({
+  logBytes: v.optional(v.number(), 0),
+  forbiddenLines: v.optional(v.array(v.string()), []),
+});
+
+/** Evidence for the injection of such a fault. */
+export async function markLogs(node: Node, context: FaultContext): Promise<Details> {
+  return { ...(await markLines(node, context)), ...(await markAssertions(node, context)) };
+}
+
+/** The assertions that a node has failed so far. An injection and its heal both record them. */
+export async function markAssertions(node: Node, { system }: FaultContext): Promise<Details> {
+  const output = await system.assertionOutput?.(node).catch(() => null);
+  if (output === null) return { failedAssertions: null };
+  const { assertions } = collectAssertions(new Map([[node.name, output ?? '']]));
+  const failedAssertions = assertions.flatMap(({ message, example }) => (example ? message : []));
+  return failedAssertions.length === 0 ? {} : { failedAssertions };
+}
+
+async function markLines(node: Node, { system }: FaultContext): Promise<Details> {
+  const { logs } = systemOfNode(system, node.name);
+  if (logs?.never === undefined) return {};
+  const logBytes = (await stat(node.logFiles[0] ?? '').catch(() => undefined))?.size ?? 0;
+  // Logs that the store writes itself may be rotated or truncated, so an offset would not do.
+  const texts = await Promise.all(
+    (logs.files?.(node) ?? []).map(async (file) => (await node.run?.(tailOfLog(file)).catch(() => '')) ?? ''),
+  );
+  const forbiddenLines = matchingLines(texts.join('\n'), logs.never);
+  return { logBytes, ...(forbiddenLines.length > 0 && { forbiddenLines }) };
+}
+
+/** Evidence for its heal, in an environment that sees the calls fail. */
+export function markFirstError(node: Node, { system }: FaultContext): Details {
+  const { logs } = systemOfNode(system, node.name);
+  const logBytes = logs?.never && node.syscallFaults?.logBytesAtFirstError();
+  return logBytes === undefined ? {} : { logBytes };
+}
+
+/** Newest first. */
+function damagingFaults(history: History): readonly FaultOnNode[] {
+  const calls = faultCalls(history);
+  return damagingCalls
+    .flatMap((band) => faultsOnNodes(calls, band))
+    .filter(({ heal }) => heal?.['affectedCalls'] !== 0)
+    .toSorted((a, b) => b.call.index - a.call.index);
+}
+
+/** For each node that may panic, the mark of the first fault that reached it. */
+export function logMarks(history: History): ReadonlyMap<string, LogMark> {
+  return new Map(
+    damagingFaults(history).map(({ node, injection, heal }) => [
+      node,
+      v.parse(markSchema, { ...injection, ...heal }),
+    ]),
+  );
+}
+
+/** Excuses the assertions that a node first failed between a fault and its heal. Corrupt data stays corrupt after the heal. */
+export function assertionExcuses(history: History): IsExcused {
+  const faults = damagingFaults(history);
+  // A mark is null if the assertions could not be read. It then excuses nothing.
+  const lists = (
+    { failedAssertions = [] }: FaultOnNode['injection'],
+    message: string,
+  ): boolean | undefined =>
+    Array.isArray(failedAssertions) ? failedAssertions.includes(message) : undefined;
+  return (name, message) =>
+    faults.some(
+      ({ node, call, injection, heal }) =>
+        node === name &&
+        lists(injection, message) === false &&
+        (heal === undefined || call.f === 'corrupt' || lists(heal, message) === true),
+    );
+}

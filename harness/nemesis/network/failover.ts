@@ -1,0 +1,61 @@
+// Begins a run's faults with one undisturbed failover. Random faults overlap, and may all be shorter than a store's elections, so
+// they may never leave a deposed leader running beside its successor.
+
+import type { Call } from '../../../checkers/history/operation.ts';
+import type { NodeName } from '../../core/environment.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { OpGenerator } from '../../generator/generator.ts';
+import { phases } from '../../generator/order.ts';
+import { deferred, none, sequence } from '../../generator/sources.ts';
+import { sleep } from '../../generator/timing.ts';
+import { awaitWriteCall } from '../await-write.ts';
+
+export interface FailoverSteps {
+  /** The call that isolates a node which may lead, after these nodes have had their turn. Undefined if no such node is left. */
+  readonly cut: (tried: readonly NodeName[]) => Call | undefined;
+  readonly heal: Call;
+  /** The nodes that are cut off from the majority. */
+  readonly isolated: () => readonly NodeName[];
+  /** Gets the failover's length once it is over. */
+  readonly duration?: { tookMs: number } | undefined;
+}
+
+/** The time in which clients can read from the old leader what its successor has overwritten. */
+const twoLeadersMs = 2_000;
+
+/** `timeoutMs` limits each wait for a write on the other nodes. A wait that runs out is the last. */
+export function failover({ cut, heal, isolated, duration }: FailoverSteps, timeoutMs: number): OpGenerator {
+  const healing = sequence([heal]);
+  const awaitWrite = sequence([{ f: awaitWriteCall, value: timeoutMs }]);
+
+  function attempt(tried: readonly NodeName[]): OpGenerator {
+    const call = cut(tried);
+    if (call === undefined) return none;
+    return phases(
+      sequence([call]),
+      deferred((cutAt) => whileCut(cutAt, tried)),
+    );
+  }
+
+  function whileCut(cutAt: number, earlier: readonly NodeName[]): OpGenerator {
+    if (isolated().length === 0) return healing;
+    const tried = [...earlier, ...isolated()];
+    const goOn = phases(
+      sleep(twoLeadersMs),
+      healing,
+      deferred(() => attempt(tried)),
+    );
+    return phases(
+      awaitWrite,
+      deferred((time) => (time < cutAt + timeoutMs * nanosPerMs ? goOn : healing)),
+    );
+  }
+
+  return deferred((startedAt) => {
+    const end = deferred((endedAt) => {
+      if (duration !== undefined) duration.tookMs = (endedAt - startedAt) / nanosPerMs;
+      return none;
+    });
+    return phases(attempt([]), end);
+  });
+}

@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import type { RaftMessage, Transfer } from '../../../checkers/raft/events.ts';
+import { cutLinks } from '../network/cut-links.ts';
+import { FakeCluster, never } from '../testdata/fake-cluster.ts';
+import { crashBetweenVotes } from './crash-between-votes.ts';
+
+function sent(node: string, peer: string, message: RaftMessage): Transfer {
+  return { kind: 'send', time: 0, node, peer, message };
+}
+
+const crashed = { voters: ['n2'], term: 5, candidates: ['n3', 'n1'] };
+const missed = 'no second candidate reached the voter in the same term';
+
+it.each([
+  [5, 5, crashed],
+  [4, 5, crashed],
+  [4, 4, missed],
+  [5, 6, missed],
+])(
+  'a vote for term 5 carries term %i, and the rival asks for term %i',
+  async (voteTerm, rivalTerm, result) => {
+    const cluster = new FakeCluster(3);
+    const context = cluster.context();
+    const messages = [
+      sent('n3', 'n2', { type: 'vote', term: 5 }),
+      sent('n2', 'n3', { type: 'vote-reply', term: voteTerm, granted: true }),
+      sent('n1', 'n2', { type: 'vote', term: rivalTerm }),
+      sent('n2', 'n1', { type: 'vote-reply', term: rivalTerm, granted: false }),
+    ];
+    expect(
+      await crashBetweenVotes({
+        context,
+        awaitMessage: async (isWanted) => messages.splice(0, 1).find(isWanted),
+        links: cutLinks(context, 'crash-voter'),
+        nodes: context.environment.nodes,
+        wanted: [],
+        signal: never,
+      }),
+    ).toEqual(result);
+    expect(cluster.journal.filter((entry) => entry.startsWith('start'))).toEqual(['start n2']);
+  },
+);

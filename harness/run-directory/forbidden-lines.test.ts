@@ -1,0 +1,44 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { matchingLines } from '../facts/node-logs.ts';
+import { judgeLogs } from '../verdict/checks/judge-logs.ts';
+import { findForbiddenLines } from './forbidden-lines.ts';
+
+it('finds lines that must never be logged, with the lines around them', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-logs-'));
+  try {
+    const lines = Array.from({ length: 40 }, (_, i) => (i === 20 ? 'panic: index 3' : `line ${i + 1}`));
+    await mkdir(join(directory, 'nodes/n1/data'), { recursive: true });
+    await mkdir(join(directory, 'nodes/n2'), { recursive: true });
+    await writeFile(join(directory, 'nodes/n1/log.txt'), 'all is well\n');
+    await writeFile(join(directory, 'nodes/n2/log.txt'), lines.join('\n'));
+    const found = await findForbiddenLines(
+      directory,
+      new Map(['n1', 'n2', 'n3'].map((node) => [node, [/^panic:/g]])),
+    );
+    expect(found).toEqual([
+      {
+        node: 'n2',
+        file: 'nodes/n2/log.txt',
+        line: 21,
+        text: 'panic: index 3',
+        context: lines.slice(17, 33),
+      },
+    ]);
+    const result = judgeLogs({ exits: [], forbiddenLines: found }, [], [])[0]?.result;
+    expect(result).toMatchObject({
+      validity: 'invalid',
+      summary: 'n2 logged a forbidden line: panic: index 3 (nodes/n2/log.txt:21)',
+    });
+  } finally {
+    await rm(directory, { recursive: true });
+  }
+});
+
+it('a flood of one line does not crowd out another', () => {
+  const flood = Array.from({ length: 1_000 }, (_, i) => `ERROR no metrics for request ${i}`);
+  const kept = matchingLines([...flood, 'ERROR bad checksum', ...flood].join('\n'), [/^ERROR/]);
+  expect(kept).toEqual([...flood.slice(0, 20), 'ERROR bad checksum']);
+});

@@ -1,0 +1,259 @@
+// Turns a run's plan, history and recorded facts into its result and checklist. The end of a run and `faultline check` both call this.
+
+import { actions } from '../../checkers/actions/steps.ts';
+import { type Budget, type Checker, type CheckResult, checkSafely } from '../../checkers/checker.ts';
+import type { Goal } from '../../checkers/checklist.ts';
+import { withMissingData } from '../../checkers/consistency/missing-data.ts';
+import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
+import { successfulOperations } from '../../checkers/coverage/call-coverage.ts';
+import { coverage } from '../../checkers/coverage/coverage.ts';
+import { liveness } from '../../checkers/faults/liveness.ts';
+import { unrecoveredNodesResult } from '../../checkers/faults/unrecovered-nodes.ts';
+import type { History } from '../../checkers/history/history.ts';
+import { withIgnoredStatusFirst } from '../../checkers/ignored-statuses.ts';
+import { type ItemEvidence, noEvidence, oneRun } from '../../checkers/item-evidence.ts';
+import type { RaftFindings } from '../../checkers/raft/check-raft.ts';
+import { stats } from '../../checkers/stats.ts';
+import type { MessageCount } from '../core/environment.ts';
+import { groupBy } from '../core/group-by.ts';
+import { stableLine } from '../core/process/crash-site.ts';
+import type { System } from '../core/system.ts';
+import { forbiddenPatterns } from '../core/system-roles.ts';
+import { type Assertion, assertionChecker, assertionsPart } from '../facts/assertions.ts';
+import type { LeaderLine } from '../facts/leader-claims.ts';
+import type { PlanSummary } from '../facts/plan-summary.ts';
+import type { BrokenCheck, JudgedPlan, RecordedFacts } from '../facts/recorded-facts.ts';
+import type { StatusLine } from '../facts/status-lines.ts';
+import { costsOf } from './checks/costs.ts';
+import { crashesOf, judgeExits } from './checks/crashes.ts';
+import { excusedFailures } from './checks/excused-failures.ts';
+import { judgeActions } from './checks/judge-actions.ts';
+import { eventsOfControl, judgeControl } from './checks/judge-control.ts';
+import { harmlessEvents } from './checks/judge-events.ts';
+import { judgeFailover } from './checks/judge-failover.ts';
+import { judgeIdleReads } from './checks/judge-idle-reads.ts';
+import { judgeLargeValues, withSizes } from './checks/judge-large-values.ts';
+import { judgeLogs } from './checks/judge-logs.ts';
+import { judgeMajority } from './checks/judge-majority.ts';
+import { judgeRecovery, type Recovery } from './checks/recovery.ts';
+import { listedRefusals, refusalChecker, refusedCasCheck } from './checks/refused-cas.ts';
+import { withActivity } from './checks/stall-activity.ts';
+import type { JudgedRun } from './excuses/excuse.ts';
+import {
+  addUpJudgements,
+  asItems,
+  asOneCheck,
+  excusedEvent,
+  type Judgement,
+  resultsOf,
+  withItems,
+} from './judgement.ts';
+import { idleReplicas } from './notes/idle-replicas.ts';
+import { withKillsFirst } from './notes/kills-without-files.ts';
+import { replicationGaps } from './notes/replication-gaps.ts';
+import { uncheckedFollowers } from './notes/unchecked-followers.ts';
+import { judgeRaft } from './raft/judge-raft.ts';
+import { staleTermWarnings } from './raft/stale-terms.ts';
+import { releasedRules } from './released/facts.ts';
+import { internalChecks } from './signatures.ts';
+import { invariantChecker, invariants } from './status/invariant-checker.ts';
+import { memberComparisons } from './status/member-invariant.ts';
+import { Timeline } from './timeline.ts';
+
+export interface RunChecks extends RecordedFacts {
+  readonly plan: PlanSummary;
+  readonly checker: Checker;
+  /** Additional checkers, reported after the main one. */
+  readonly besides?: readonly Checker[];
+  readonly isPartial: boolean;
+  /** A version up to 0.3.0 made the run. */
+  readonly isReleased?: boolean;
+  /** Compute only the verdict, and skip finding out which weaker guarantees still hold. */
+  readonly verdictOnly?: boolean;
+  /** Absent if the system has no `status`. */
+  readonly statusLines?: readonly StatusLine[] | undefined;
+  /** Absent if the run has no directory. */
+  readonly leaderLines?: readonly LeaderLine[] | undefined;
+  /** Absent if no message of Raft was seen. */
+  readonly raftFindings?: RaftFindings | undefined;
+  /** Absent if the store wrote none. */
+  readonly assertions?: readonly Assertion[] | undefined;
+  /** Absent if the environment saw no messages. */
+  readonly messageCounts?: readonly MessageCount[] | undefined;
+}
+
+/** The checks that every run gets. They must not overwrite a user's checker with the same name. */
+const standardParts = [...internalChecks.filter((name) => name !== actions), 'stats', 'coverage', 'costs'];
+
+const partName = ({ name }: Checker): string => (standardParts.includes(name) ? `custom ${name}` : name);
+
+/** The checks that a run of this system must pass, besides the workload's own, which `faultline check` may replace. */
+export function checkGoals(system: System, nodes: readonly string[]): readonly Goal[] {
+  const names = [
+    'crashes',
+    ...(forbiddenPatterns(system, nodes).size > 0 ? ['logs'] : []),
+    ...(system.status ? [invariants] : []),
+  ];
+  return names.map((name) => ({ kind: 'check', name }));
+}
+
+/** Whether the verdict begins with a cause that needs no broken rule of Raft. */
+function hasPlainCause(result: CheckResult, run: JudgedRun): boolean {
+  return result.counterexamples?.[0]?.ignoredStatus !== undefined || withKillsFirst(result, run) !== result;
+}
+
+/** What the table of excuses looks at. A running test passes what it has recorded so far. */
+export function judgedRun(
+  plan: JudgedPlan,
+  history: History,
+  facts: RecordedFacts,
+  isPartial: boolean,
+): JudgedRun {
+  return { ...facts, plan, isPartial, timeline: new Timeline(history, plan, facts.exits) };
+}
+
+export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
+  const { plan, checker, besides = [], statusLines, assertions, isPartial, leaderLines = [] } = checks;
+  const run = judgedRun(plan, history, checks, isPartial);
+  const rules = checks.isReleased === true ? releasedRules(run, plan.checker) : undefined;
+  const recovery = judgeRecovery(run, rules);
+  // Only a property waits for background work. Any other checker sees a node answer with data missing, which nothing excuses.
+  const deadlineExcuse = checker.name === actions || rules ? recovery.deadline : undefined;
+  const check = async (each: Checker) =>
+    withMissingData(
+      each.name,
+      await checkSafely(each, history, budget, { isPartial, deadlineExcuse }),
+      history,
+    );
+  const { checked, served } = successfulOperations(history);
+  const judgements: Judgement[] = [];
+  const judge = async (each: Checker) =>
+    judgeWorkload(
+      partName(each),
+      withIgnoredStatusFirst(withKillsFirst(await check(each), run), history),
+      recovery,
+      checked,
+    );
+  for (const each of [checker, ...besides])
+    judgements.push(
+      await (each.name === actions && plan.checker?.checker === actions
+        ? judgeActions(plan.checker, run, deadlineExcuse !== undefined, judge)
+        : judge(each)),
+    );
+  const ofRefusals = refusalChecker(plan, history, judgements[0]?.result);
+  const refusals = ofRefusals && withIgnoredStatusFirst(await check(ofRefusals), history);
+  // The workload's own check has counted the operations, so a valid result adds nothing.
+  if (plan.strictCas && refusals && refusals.validity !== 'valid')
+    judgements.push(asOneCheck(refusedCasCheck, refusals, checked));
+  const crashes = crashesOf(run);
+  const nodes = nodesOf(history, { ...checks, exits: crashes });
+  const ofNodes = [recovery.stall ?? caveatOnNodes(history, recovery), recovery.nodes];
+  judgements.push(
+    judgeExits(run, nodes),
+    ...ofNodes.flatMap((each) => each ?? []),
+    ...judgeLogs(run, crashes, nodes),
+  );
+  // A system that never recovered is reported as that.
+  const majority = recovery.stall?.result.validity === 'invalid' ? {} : judgeMajority(run);
+  if (majority.judgement) judgements.push(majority.judgement);
+  const idleReads = judgeIdleReads(run);
+  if (idleReads.judgement) judgements.push(idleReads.judgement);
+  if (statusLines || memberComparisons(history).count > 0)
+    judgements.push(selfCounted(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
+  const unexplained = judgements.slice(0, 1).find(({ result }) => !hasPlainCause(result, run))?.result;
+  const raft = judgeRaft(checks.raftFindings, run, unexplained);
+  if (raft.judgement) judgements.push(raft.judgement);
+  if (assertions)
+    judgements.push(selfCounted(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
+  const failover = judgeFailover(run, leaderLines);
+  const large = judgeLargeValues(run);
+  judgements.push(
+    asOneCheck('stats', await check(stats()), served),
+    withItems(asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served), [
+      ...failover.items,
+      ...large.items,
+    ]),
+    ...[...groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
+  );
+  const { messageCounts, control } = checks;
+  const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
+  if (costs) judgements.push(asOneCheck('costs', costs, checked));
+  judgements.push(...judgeControl(run, judgements));
+  const described = judgements.map((each) => withSizes(withActivity(each, checks.raftFindings), run));
+  const result = addUpJudgements(described, [
+    ...(raft.events ?? []),
+    ...staleTermWarnings(checks.raftFindings),
+    ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
+    ...(majority.events ?? []),
+    ...(idleReads.events ?? []),
+    ...failover.events,
+    ...large.events,
+    ...harmlessEvents(
+      run,
+      leaderLines.some(({ node }) => node !== undefined),
+    ),
+    ...(failover.items.length === 0 ? replicationGaps(run) : []),
+    ...eventsOfControl(run, judgements),
+    ...idleReplicas(run, recovery.behind),
+    ...uncheckedFollowers(run, recovery.behind),
+    ...excusedFailures(assertions),
+  ]);
+  return checks.verdictOnly === true
+    ? result
+    : withConsistency(result, history, { model: plan.model, isPartial, faults: plan.faults }, budget);
+}
+
+function judgeWorkload(
+  name: string,
+  result: CheckResult,
+  { deadline }: Recovery,
+  checked: ItemEvidence,
+): Judgement {
+  const excused = (result.lacks ?? []).flatMap((lack) =>
+    lack.of === 'deadline'
+      ? excusedEvent(
+          `${stableLine(lack.subject ?? name)} missed its deadline`,
+          lack.sentence ?? result.summary,
+          deadline,
+        )
+      : [],
+  );
+  return { ...(name === actions ? asItems : asOneCheck)(name, result, checked), excused };
+}
+
+/** For a check of something other than the operations. Its count moves from the result to the item. */
+function selfCounted(name: string, { evidence = noEvidence, ...result }: CheckResult): Judgement {
+  return asOneCheck(name, result, evidence);
+}
+
+/** A node that another has replaced may refuse all calls, and the verdict says so. */
+function caveatOnNodes(history: History, { nodes }: Recovery): Judgement | undefined {
+  const result =
+    (nodes?.result.validity ?? 'valid') === 'valid' ? unrecoveredNodesResult(history) : undefined;
+  return result && asOneCheck(liveness, result, oneRun);
+}
+
+function judgeBroken([check, broken]: readonly [string, readonly BrokenCheck[]]): Judgement {
+  const violations = broken.flatMap(({ rule, sentence }) =>
+    rule === undefined ? [] : { name: rule, sentence },
+  );
+  const summary = broken[0]?.sentence ?? '';
+  return asOneCheck(
+    check,
+    { validity: 'invalid', summary, ...(violations.length > 0 && { violations }) },
+    noEvidence,
+  );
+}
+
+type OfNodes = readonly { readonly node: string }[];
+
+/** The node names that a crash or a forbidden line may mention. */
+export function nodesOf(
+  history: History,
+  seen: { exits: OfNodes; forbiddenLines?: OfNodes },
+): readonly string[] {
+  const nodes = new Set([...seen.exits, ...(seen.forbiddenLines ?? [])].map(({ node }) => node));
+  if (nodes.size > 0)
+    for (let index = 0; index < history.length; index++) nodes.add(history.node(index) ?? '');
+  return [...nodes];
+}

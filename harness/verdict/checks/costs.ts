@@ -1,0 +1,153 @@
+// Measures a run's messages per operation and propagation latency, and compares them with the configured thresholds.
+
+import type { CheckResult } from '../../../checkers/checker.ts';
+import { type FaultBandLike, faultSpans } from '../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { quantiles } from '../../../checkers/quantiles.ts';
+import type { CostLimits } from '../../api/run.ts';
+import { defined } from '../../core/defined.ts';
+import type { MessageCount } from '../../core/environment.ts';
+import type { Control } from '../../facts/recorded-facts.ts';
+import { isSlowWithoutFaults, lastingSlowdowns } from '../laps/slowdowns.ts';
+import { quotaAdvice } from '../notes/added-keys-advice.ts';
+import { type CountedPlan, countedCalls } from './counted-calls.ts';
+
+interface Costed extends CountedPlan {
+  readonly faults: readonly FaultBandLike[];
+  readonly messageCounts?: readonly MessageCount[] | undefined;
+  readonly costLimits?: CostLimits;
+  readonly control?: Control | undefined;
+}
+
+interface Latency {
+  /** Absent if no element reached all nodes. */
+  readonly medianMs?: number;
+  readonly highestMs?: number;
+  readonly to: '' | ' to all nodes';
+  /** The number of elements that are missing from a final read, and so have no latency. */
+  readonly unpropagated: number;
+}
+
+type Parts = Readonly<Record<string, CheckResult>>;
+
+/** Undefined unless messages were counted or a threshold was set. `parts` are the results of the run's other checks. */
+export function costsOf(parts: Parts, history: History, costed: Costed): CheckResult | undefined {
+  const { messageCounts, costLimits = {} } = costed;
+  if (messageCounts === undefined && Object.keys(costLimits).length === 0) return undefined;
+  const operations = countOperations(history, costed);
+  const counted = countedCalls(history, operations.invocations, costed);
+  if (counted.length === 0) return { validity: 'unknown', summary: 'there are no operations to measure' };
+  const { medianMs, highestMs, failed } = bestFigures(history, counted);
+  const latency = elementLatency(parts) ?? { medianMs, highestMs, to: '', unpropagated: 0 };
+  const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
+  const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
+  const messages = sent === undefined ? undefined : sent / operations.invocations.length;
+  const slow = latency.to === '' ? slowdownCosts(history, costed) : [];
+  const found: readonly Cost[] = [
+    ['messages per operation', messages, costLimits.messages, plain],
+    [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
+    [`max latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
+    ['unsuccessful operations', failed, costLimits.failed, percent],
+    ...(costed.control?.isPartial ? [] : slow),
+  ];
+  const duringFaults = sent === undefined ? undefined : sentDuringFaults / operations.duringFaults;
+  const details = defined({
+    messagesPerOperation: messages && rounded(messages),
+    messagesPerOperationDuringFaults:
+      operations.duringFaults > 0 ? duringFaults && rounded(duringFaults) : undefined,
+    medianMs: latency.medianMs,
+    highestMs: latency.highestMs,
+    failed: rounded(failed),
+  });
+  const unknown = (summary: string): CheckResult => ({ validity: 'unknown', summary, details });
+  if (costLimits.messages !== undefined && messages === undefined)
+    return unknown(
+      'messages are not counted in this environment, so messages per operation cannot be checked',
+    );
+  const tooHigh = excesses(found);
+  if (tooHigh.length > 0) {
+    const summary = `threshold exceeded: ${[...tooHigh, ...quotaAdvice(history)].join('; ')}`;
+    return { validity: 'invalid', summary, details };
+  }
+  const [unconfirmed] = excesses(slow);
+  if (unconfirmed !== undefined) return unknown(`${unconfirmed}, and the control run did not reach its end`);
+  const missing =
+    latency.unpropagated === 0 ? [] : [`elements missing from a final read: ${latency.unpropagated}`];
+  if (missing.length > 0 && (costLimits.medianMs ?? costLimits.highestMs) !== undefined)
+    return unknown(`the latency limit cannot be checked (${missing.join()})`);
+  const texts = found.flatMap(([name, value, , unit]) =>
+    value === undefined ? [] : `${name}: ${unit(value)}`,
+  );
+  return { validity: 'valid', summary: [...texts, ...missing].join(', '), details };
+}
+
+type Unit = (value: number) => string;
+type Cost = readonly [name: string, value: number | undefined, limit: number | undefined, unit: Unit];
+const plain: Unit = (value) => String(rounded(value));
+const inMs: Unit = (value) => `${rounded(value)} ms`;
+const percent: Unit = (value) => `${rounded(100 * value)} %`;
+const rounded = (value: number): number => Math.round(value * 100) / 100;
+
+function excesses(costs: readonly Cost[]): readonly string[] {
+  return costs.flatMap(([name, value = 0, limit = Infinity, unit]) =>
+    value > limit ? `${name} is ${unit(value)}, above the limit of ${unit(limit)}` : [],
+  );
+}
+
+/** A system whose laps stay slow after faults would then miss the limit from now on. Only a control run can blame the faults for that. */
+function slowdownCosts(history: History, { costLimits = {}, control }: Costed): Cost[] {
+  if (control === undefined) return [];
+  const { medianMs = Infinity, highestMs = Infinity } = costLimits;
+  const afterFaults = lastingSlowdowns(history).filter((each) => !isSlowWithoutFaults(each, control));
+  return afterFaults.map(({ f, ms }) => [
+    `median latency of "${f}" in the last closing lap`,
+    ms,
+    Math.min(medianMs, highestMs),
+    inMs,
+  ]);
+}
+
+/** The time from an element's acknowledgment until every read includes it. */
+function elementLatency(parts: Parts): Latency | undefined {
+  for (const { details } of Object.values(parts)) {
+    const { count, p50, max } = Object(Object(details).untilVisibleMs) as Partial<Record<string, number>>;
+    const { unpropagated = 0 } = Object(details) as { readonly unpropagated?: number };
+    if (count !== undefined && count > 0 && p50 !== undefined && max !== undefined)
+      return { medianMs: p50, highestMs: max, to: ' to all nodes', unpropagated };
+    if (unpropagated > 0) return { to: ' to all nodes', unpropagated };
+  }
+  return undefined;
+}
+
+function countOperations(history: History, { faults }: Costed) {
+  const spans = faultSpans(history, faults);
+  const invocations: number[] = [];
+  let duringFaults = 0;
+  for (let index = 0; index < history.length; index++) {
+    if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
+    const time = history.time(index);
+    if (spans.some(({ from, to }) => time >= from && time <= to)) duringFaults++;
+    invocations.push(index);
+  }
+  return { invocations, duringFaults };
+}
+
+function bestFigures(
+  history: History,
+  selections: readonly (readonly number[])[],
+): Readonly<Record<'medianMs' | 'highestMs' | 'failed', number>> {
+  const figures = selections.map((calls) => {
+    const okMs = calls.flatMap((index) => {
+      const completion = history.partner(index);
+      const isOk = completion !== -1 && history.type(completion) === 'ok';
+      return isOk ? (history.time(completion) - history.time(index)) / 1e6 : [];
+    });
+    const [medianMs = 0, highestMs = 0] = okMs.length === 0 ? [] : quantiles(okMs, [0.5, 1]).map(rounded);
+    return { medianMs, highestMs, failed: 1 - okMs.length / calls.length };
+  });
+  return {
+    medianMs: Math.min(...figures.map(({ medianMs }) => medianMs)),
+    highestMs: Math.min(...figures.map(({ highestMs }) => highestMs)),
+    failed: Math.min(...figures.map(({ failed }) => failed)),
+  };
+}

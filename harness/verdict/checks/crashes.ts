@@ -1,0 +1,85 @@
+// Judges the exits that no fault brought about: each is a crash, or is excused.
+
+import { type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
+import { successfulOperations } from '../../../checkers/coverage/call-coverage.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { defined } from '../../core/defined.ts';
+import type { UnexpectedExit } from '../../core/environment.ts';
+import { kindOfError } from '../../core/error-kind.ts';
+import { crashSite, describeCrash } from '../../core/process/crash-site.ts';
+import { describeExit } from '../../core/process/describe-exit.ts';
+import { formerCrashNames } from '../../core/released/former-crash-names.ts';
+import type { RecordedExit } from '../../facts/recorded-facts.ts';
+import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
+import { excuseExit } from '../excuses/excuses.ts';
+import { isCompletion } from '../excuses/exit-excuses.ts';
+import { withPowerDamage } from '../excuses/power-damage.ts';
+import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
+
+/** A job that completes before clients start does as planned, and so does a node that gives up while the run shuts down. */
+function unplannedExits(run: JudgedRun): readonly RecordedExit[] {
+  const isShutdown = (exit: RecordedExit) => exit.stage === 'shutdown' && excuseExit(exit, run) !== undefined;
+  return run.exits.filter((exit) => !(isCompletion(exit) && exit.stage === 'startup') && !isShutdown(exit));
+}
+
+export function crashesOf(run: JudgedRun): readonly RecordedExit[] {
+  return unplannedExits(run).filter((exit) => excuseExit(exit, run) === undefined);
+}
+
+/** `nodes` are the names that a crash may mention. */
+export function judgeExits(run: JudgedRun, nodes: readonly string[]): Judgement {
+  const harmless = unplannedExits(run).flatMap((exit) => {
+    const [{ node }, ruling, what] = [exit, excuseExit(exit, run), describeExit(exit)];
+    const signature = `${roleOf(node, run)} ${kindOfError(what, run.plan.nodes)}`;
+    const item = itemOfFailure({ kind: 'node', name: node }, `${node} ${what}`, ruling);
+    return excusedEvent(signature, `${node} ${what}`, ruling).map((event) => ({ event, item }));
+  });
+  const doubts = harmless.flatMap(({ item }) => (item.status === 'met' ? [] : item));
+  const others = harmless.length === 0 ? '' : `, and ${plural(harmless.length, 'excused exit')}`;
+  const result = crashResult(run.timeline.history, crashesOf(run), nodes) ?? {
+    validity: doubts.length === 0 ? 'valid' : 'unknown',
+    summary: doubts[0]?.detail ?? `no unexpected crashes${others}`,
+  };
+  return {
+    ...asOneCheck(
+      'crashes',
+      { ...result, checklist: doubts },
+      successfulOperations(run.timeline.history).served,
+    ),
+    excused: harmless.map(({ event }) => event),
+  };
+}
+
+/** A crash is a violation, named after its crash site. */
+function crashResult(
+  history: History,
+  exits: readonly UnexpectedExit[],
+  nodes: readonly string[],
+): CheckResult | undefined {
+  const violations = distinctViolations(
+    exits.map((exit) => ({
+      name: crashSite(exit, nodes),
+      ...formerCrashNames(exit, nodes),
+      sentence: withPowerDamage(
+        `${exit.child === undefined ? '' : 'a child process of '}${exit.node} ${describeCrash(exit)}`,
+        history,
+        exit.node,
+        exit.time ?? -Infinity,
+      ),
+    })),
+  );
+  const [first] = violations;
+  if (first === undefined) return undefined;
+  return {
+    validity: 'invalid',
+    summary: `${first.sentence}${exits.length > 1 ? ` (${exits.length} crashes in total)` : ''}`,
+    violations,
+    details: exits.map((exit) => ({ ...plainExit(exit), site: crashSite(exit, nodes) })),
+  };
+}
+
+/** The members that `unexpectedExits` in run.json and the details in results.json have. */
+export function plainExit({ node, code, signal, lastWords, time }: UnexpectedExit) {
+  return { node, code, signal, lastWords, ...defined({ time }) };
+}

@@ -1,0 +1,52 @@
+// Checks the actions and properties of a run, with the excuses for what went wrong only at its end.
+
+import { actionsChecker } from '../../../checkers/actions/actions-checker.ts';
+import { type Doubt, doubtsOf } from '../../../checkers/actions/doubts.ts';
+import { type ActionsChecker, goalOf } from '../../../checkers/actions/steps.ts';
+import type { Checker } from '../../../checkers/checker.ts';
+import { notShown } from '../../../checkers/checklist.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
+import { excuseEndFailure } from '../excuses/excuses.ts';
+import { excusedEvent, itemOfFailure, type Judgement, withOpenItems } from '../judgement.ts';
+import { unconnectedPrograms } from '../notes/unconnected-programs.ts';
+import { predatesControls } from '../released/facts.ts';
+import { withOpenCalls } from './step-errors.ts';
+
+/** `hasDeadlineExcuse`: something else already excuses all missed deadlines. */
+export async function judgeActions(
+  spec: ActionsChecker,
+  run: JudgedRun,
+  hasDeadlineExcuse: boolean,
+  judge: (checker: Checker) => Promise<Judgement>,
+): Promise<Judgement> {
+  const { plan, timeline } = run;
+  // A user who has chosen the quiet time claims that the properties outlast it.
+  const mayExcuse = ({ kind }: Doubt): boolean =>
+    kind === 'deadline'
+      ? plan.lapCalls !== undefined && !hasDeadlineExcuse
+      : kind !== 'relapse' || plan.isQuietTimeDefault === true;
+  const doubts = (predatesControls(plan) ? [] : doubtsOf(timeline.history, spec))
+    .filter(mayExcuse)
+    .map((doubt) => ({
+      ...doubt,
+      ruling: excuseEndFailure({ ...doubt, kind: doubt.wait ? 'deadline' : 'errors' }, run),
+    }));
+  const undone = doubts.flatMap(({ step, kind, ruling }) =>
+    ruling && (kind === 'relapse' || kind === 'lap') ? step : [],
+  );
+  const late = doubts.flatMap(({ step, wait, ruling }) =>
+    wait && ruling ? [[step.name, { ...ruling, isStall: true }] as const] : [],
+  );
+  const judgement = await judge(actionsChecker(spec, undone, new Map(late)));
+  const excused = [
+    ...(judgement.excused ?? []),
+    ...doubts.flatMap(({ signature, sentence, ruling }) => excusedEvent(signature, sentence, ruling)),
+    ...unconnectedPrograms(timeline.history, spec.steps),
+  ];
+  const open = doubts
+    .filter(({ ruling }) => ruling?.effect !== 'valid')
+    .map(({ step, sentence, ruling }) =>
+      ruling ? itemOfFailure(goalOf(step), sentence, ruling) : notShown(goalOf(step), sentence, 'stall'),
+    );
+  return withOpenCalls(withOpenItems({ ...judgement, excused }, open), spec.steps, run);
+}

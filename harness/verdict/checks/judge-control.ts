@@ -1,0 +1,98 @@
+// A control run tests the same store, so its wrong results are violations of the run that it is for.
+
+import { doubtsOf } from '../../../checkers/actions/doubts.ts';
+import { actions, stepSignature } from '../../../checkers/actions/steps.ts';
+import { type CheckResult, join } from '../../../checkers/checker.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { groupBy } from '../../core/group-by.ts';
+import type { BrokenCheck } from '../../facts/recorded-facts.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
+import { controlViolation } from '../excuses/listed-excuses.ts';
+import { asOneCheck, excusedEvent, type Judgement, resultsOf } from '../judgement.ts';
+import { counterexampleName, customSignature, majorityCheck } from '../signatures.ts';
+
+/** Where a control run with a violation is saved, within the directory of the run that it is for. */
+export const controlDirectory = 'control';
+
+/** A control run may have more load than the user asked for, so it is not held to the checks of health and speed. */
+const healthChecks: readonly string[] = [
+  'crashes',
+  'logs',
+  'liveness',
+  'nodes',
+  majorityCheck,
+  'stats',
+  'coverage',
+  'costs',
+];
+
+/** One for each kind and name, by which a gate can accept it as it would in the run itself. */
+export function wrongResultsOf(
+  { parts = {} }: CheckResult,
+  { plan, timeline }: JudgedRun,
+): readonly BrokenCheck[] {
+  const doubts = plan.checker?.checker === actions ? doubtsOf(timeline.history, plan.checker) : [];
+  // What goes wrong only at its end, as when records expire, is what a control run is there to show.
+  const late = doubts.map(({ step }) => stepSignature(step));
+  const found = Object.entries(parts)
+    .flatMap(([check, part]) => (healthChecks.includes(check) ? [] : violationsIn(check, part)))
+    .filter(({ rule = '' }) => !late.includes(rule));
+  return [...groupBy(found, nameOf).values()].flatMap((same) => same.slice(0, 1));
+}
+
+const nameOf = ({ check, rule = '' }: BrokenCheck): string => `${check} ${rule}`;
+
+function violationsIn(check: string, result: CheckResult): readonly BrokenCheck[] {
+  const { validity, summary, counterexamples = [], violations = [], parts = {} } = result;
+  if (validity !== 'invalid') return [];
+  const found = [
+    ...counterexamples.map((each): BrokenCheck => {
+      const { shape = 'other', signature } = counterexampleName(each);
+      return { check: shape, ...(signature !== undefined && { rule: signature }), sentence: each.sentence };
+    }),
+    ...Object.entries(parts).flatMap(([name, part]) => violationsIn(name, part)),
+  ];
+  if (found.length > 0) return found;
+  if (violations.length > 0) return violations.map(({ name, sentence }) => ({ check, rule: name, sentence }));
+  return [{ check, ...(check === 'custom' && { rule: customSignature(summary) }), sentence: summary }];
+}
+
+/** Leaves out the wrong results that the run has itself. */
+export function judgeControl({ control }: JudgedRun, own: readonly Judgement[]): readonly Judgement[] {
+  if (control?.wrongResults === undefined) return [];
+  const known = violationsIn('', join(resultsOf(own))).map(nameOf);
+  const fresh = control.wrongResults.filter((each) => !known.includes(nameOf(each)));
+  const parts = [...groupBy(fresh, ({ check }) => check)].map(([check, found]): [string, CheckResult] => {
+    const violations = found.map(({ rule = check, sentence }) => ({
+      name: rule,
+      sentence: `in the control run without faults (see ${controlDirectory}/report.html in this run's directory): ${sentence}`,
+    }));
+    return [
+      check,
+      { validity: 'invalid', summary: violations.map(({ sentence }) => sentence).join('; '), violations },
+    ];
+  });
+  return parts.length === 0
+    ? []
+    : [asOneCheck('control-run', join(Object.fromEntries(parts)), { count: 1, unit: 'runs' })];
+}
+
+/** What else went wrong in the control run, and is not listed for the run itself. */
+export function eventsOfControl({ control }: JudgedRun, own: readonly Judgement[]): readonly ExcusedEvent[] {
+  const known = own.flatMap(({ excused = [] }) => excused).map(({ signature }) => signature);
+  const failures = (control?.listed ?? [])
+    .filter(({ signature }) => !known.includes(signature))
+    .flatMap(({ signature, sentence }) =>
+      excusedEvent(`in the control run, ${signature}`, `in the control run, ${sentence}`, {
+        ...controlViolation,
+        reason: 'that is another run',
+      }),
+    );
+  if (control?.violation === undefined || control.wrongResults !== undefined) return failures;
+  const signature = 'the control run without faults had a violation of its own';
+  const reason = `that is another run; it is saved in this run's directory as ${controlDirectory}/`;
+  return [
+    ...excusedEvent(signature, `${signature}: ${control.violation}`, { ...controlViolation, reason }),
+    ...failures,
+  ];
+}

@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import { isolate, kill, type Step, scriptedRun } from '../scripted-run.fixture.ts';
+import { judgeFailover, withoutCheckedFailover } from './judge-failover.ts';
+
+const leads = (node: string, seconds = 0) => ({ time: seconds * 1e9, wallMs: 0, node, term: 1 });
+const replaced = [leads('n1'), leads('n3', 5)];
+const heal: Step = [10, 'stop-partition', {}];
+const outcomeOf = (
+  steps: readonly Step[],
+  acknowledges: (node: string, at: number) => boolean,
+  leaders = [leads('n1')],
+) => judgeFailover(scriptedRun(steps, acknowledges, { failoverTimeoutMs: 8_000 }), leaders);
+
+test('a write on another node while the leader is cut off is a failover', () => {
+  expect(outcomeOf([isolate(2, 'n1'), heal], (node, at) => node === 'n3' && at > 5, replaced)).toMatchObject({
+    items: [{ name: 'failover', status: 'met', detail: expect.stringMatching(/^n3 acknowledged a write/) }],
+    events: [],
+  });
+});
+
+test.each<[string, Step, (node: string, at: number) => boolean, RegExp]>([
+  [
+    'only the old leader acknowledges',
+    isolate(2, 'n1'),
+    (node) => node === 'n1',
+    /n1 was cut off for 8.0 s; see --failover-timeout/,
+  ],
+  [
+    'another node takes over after the heal',
+    isolate(2, 'n1'),
+    (_, at) => at > 10,
+    /no new leader acknowledged a write/,
+  ],
+  [
+    'clients are redirected to the old leader',
+    isolate(2, 'n1'),
+    () => true,
+    /no new leader acknowledged a write/,
+  ],
+  ['a follower is cut off', isolate(2, 'n2'), () => true, /^no partition cut off the leader/],
+  [
+    'the system does not use the links',
+    isolate(2, 'n1', { unused: 'no traffic' }),
+    () => true,
+    /^no partition/,
+  ],
+])('there is none if %s', (_, cut, acknowledges, reason) => {
+  expect(outcomeOf([cut, heal], acknowledges)).toMatchObject({
+    items: [],
+    events: [{ sentence: 'failover was not checked', reason: expect.stringMatching(reason) }],
+  });
+});
+
+test('a node that had been deposed already is not the leader', () => {
+  expect(outcomeOf([isolate(2, 'n1'), heal], () => true, [leads('n1'), leads('n2', 1)]).items).toEqual([]);
+});
+
+test('a guess at the leader counts only if no other fault may have misled it', () => {
+  const aimed = isolate(2, 'n1', { shape: 'leader', leaderBasis: 'traffic' });
+  const guessed = [{ ...leads('n1'), isInferred: true }];
+  const onOthers = (node: string) => node !== 'n1';
+  expect(outcomeOf([aimed, heal], () => true, guessed).items).toEqual([]);
+  expect(outcomeOf([aimed, heal], onOthers, guessed).items).toHaveLength(1);
+  expect(outcomeOf([kill(1, 'n2'), aimed, heal], onOthers, guessed)).toMatchObject({
+    items: [],
+    events: [{ reason: expect.stringMatching(/^the leader was only inferred/) }],
+  });
+});
+
+test('without a known leader, each node must have been cut off', () => {
+  const cuts = [isolate(2, 'n1'), isolate(5, 'n2'), isolate(8, 'n3')];
+  const unlessCut = (node: string, at: number) => node !== (at > 8 ? 'n3' : at > 5 ? 'n2' : 'n1');
+  expect(outcomeOf(cuts, unlessCut, []).items).toHaveLength(1);
+  expect(outcomeOf(cuts, () => true, []).events).toMatchObject([
+    { reason: expect.stringMatching(/^both sides/) },
+  ]);
+  expect(outcomeOf([...cuts.slice(0, 2), [8, 'stop-partition', {}]], unlessCut, []).events).toMatchObject([
+    { reason: expect.stringMatching(/^nothing showed which node leads/) },
+  ]);
+});
+
+test('among many runs, one failover is enough', () => {
+  const { events } = outcomeOf([], () => true);
+  const { items } = outcomeOf([isolate(2, 'n1'), heal], () => true, replaced);
+  expect(withoutCheckedFailover(events, [])).toHaveLength(1);
+  expect(withoutCheckedFailover(events, items)).toEqual([]);
+});
+
+test('a run without a first failover, such as a fuzz trial, names the command that has the flag', () => {
+  const run = scriptedRun([isolate(2, 'n1'), heal], () => false, { failoverTimeoutMs: 0 });
+  expect(judgeFailover(run, [leads('n1')]).events[0]?.reason).toContain(
+    '`faultline test` with --failover-timeout',
+  );
+});

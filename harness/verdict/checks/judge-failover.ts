@@ -1,0 +1,165 @@
+// Decides whether a run has been through a failover: another node acknowledged a write while the leader was cut off.
+
+import { type Checklist, type CountedItem, type Goal, met } from '../../../checkers/checklist.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { cutOffNodes } from '../../../checkers/faults/connectivity.ts';
+import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../checkers/faults/fault-spans.ts';
+import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import type { NodeName } from '../../core/environment.ts';
+import { nanosPerSecond } from '../../core/time/clock.ts';
+import { isInferredBasis, type LeaderLine, liveClaims } from '../../facts/leader-claims.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
+import { noFailover, unshownReplication } from '../excuses/listed-excuses.ts';
+import { excusedEvent } from '../judgement.ts';
+
+export const failoverGoal: Goal = { kind: 'situation', name: 'failover' };
+
+/** Nodes are asked twice a second whether they lead. */
+const claimDelayNanos = nanosPerSecond;
+
+interface Isolation {
+  readonly nodes: readonly NodeName[];
+  readonly hasLeader: boolean;
+  /** It cut off a node that seemed to lead while another fault was active. */
+  readonly isDoubtful: boolean;
+  readonly seconds: number;
+  /** A node that acknowledged a write meanwhile, and was not cut off. */
+  readonly writer: NodeName | undefined;
+  readonly hasServedOnBothSides: boolean;
+}
+
+/** An item if the run had a failover, and otherwise an event that says why not. Neither changes the verdict. */
+export function judgeFailover(
+  run: JudgedRun,
+  leaders: readonly LeaderLine[],
+): { readonly items: readonly CountedItem[]; readonly events: readonly ExcusedEvent[] } {
+  const { plan, timeline, isPartial } = run;
+  if (plan.failoverTimeoutMs === undefined) return { items: [], events: [] };
+  const spans = faultSpans(timeline.history, plan.faults);
+  const isolations = spans
+    .filter(({ fault, outcome }) => fault === 'partition' && whyWithoutEffect(outcome) === undefined)
+    .map((span) => isolationOf(span, spans, run, leaders));
+  const isLeaderKnown = liveClaims(leaders).isWatched || isolations.some(({ hasLeader }) => hasLeader);
+  const shown = isLeaderKnown ? leaderReplaced(isolations) : eachNodeSpared(isolations, plan.nodes);
+  if (shown !== undefined) return { items: [shown], events: [] };
+  // A run that was stopped has not tried all that it would have.
+  if (isPartial) return { items: [], events: [] };
+  const hasClaims = leaders.some(({ term, isInferred }) => term !== undefined && !isInferred);
+  const reason = whyNot(isolations, { isLeaderKnown, hasClaims }, plan);
+  return {
+    items: [],
+    events: excusedEvent('failover', 'failover was not checked', { ...noFailover, reason }),
+  };
+}
+
+/** For many runs, of which one with a failover is enough. `items` are those of all runs. */
+export function withoutCheckedFailover<Event extends Pick<ExcusedEvent, 'excuse'>>(
+  events: readonly Event[],
+  items: Checklist,
+): readonly Event[] {
+  const isChecked = items.some(({ kind, name }) => kind === failoverGoal.kind && name === failoverGoal.name);
+  return events.filter(
+    ({ excuse }) => !isChecked || (excuse !== noFailover.id && excuse !== unshownReplication.id),
+  );
+}
+
+function isolationOf(
+  span: FaultSpan,
+  allSpans: readonly FaultSpan[],
+  { plan, timeline }: JudgedRun,
+  leaders: readonly LeaderLine[],
+): Isolation {
+  const { from, to, appliedIndex, healIndex = timeline.history.length, outcome } = span;
+  const nodes = cutOffNodes(outcome.evidence, plan.nodes);
+  const { shape, leaderBasis = 'none' } = outcome.evidence;
+  const isAimed = shape === 'leader' && leaderBasis !== 'none';
+  const peers =
+    plan.roles?.find((role) => role.nodes.some((node) => nodes.includes(node)))?.nodes ?? plan.nodes;
+  const earlier = leaders.filter(({ time }) => time <= from);
+  const claims = liveClaims(earlier).now.filter(({ node }) => peers.includes(node));
+  // If a connected node claims leadership too, the isolated one may have been deposed already.
+  const isClaimed = claims.length > 0 && claims.every(({ node }) => nodes.includes(node));
+  const isInferred =
+    isInferredBasis(leaderBasis) ||
+    claims.some(({ node }) => earlier.findLast((line) => line.node === node)?.isInferred);
+  // Another fault changes the traffic, so that a follower can look like the leader.
+  const isDisturbed = allSpans.some(
+    (other) => other.fault !== span.fault && other.from <= from && from <= other.to,
+  );
+  const writers = timeline
+    .writesBetween(appliedIndex, healIndex)
+    .flatMap(({ type, node = '' }) => (type === 'ok' ? node : []));
+  // Clients may have reached the old leader in place of their own nodes. So a new one must be reported, or else the old one must be silent.
+  const isReplaced =
+    claims.length === 0 || isInferred
+      ? !writers.some((node) => nodes.includes(node))
+      : leaders.some(
+          ({ node = '', term, time }) =>
+            term !== undefined && !nodes.includes(node) && from < time && time <= to + claimDelayNanos,
+        );
+  return {
+    nodes,
+    hasLeader: (isAimed || isClaimed) && !(isInferred && isDisturbed),
+    isDoubtful: (isAimed || isClaimed) && isInferred && isDisturbed,
+    seconds: (to - from) / nanosPerSecond,
+    writer: writers.find((node) => isReplaced && !nodes.includes(node)),
+    hasServedOnBothSides: new Set(writers.map((node) => nodes.includes(node))).size > 1,
+  };
+}
+
+function leaderReplaced(isolations: readonly Isolation[]): CountedItem | undefined {
+  const failovers = isolations.filter(({ hasLeader, writer }) => hasLeader && writer !== undefined);
+  const [first] = failovers;
+  if (first === undefined) return undefined;
+  const detail = `${first.writer} acknowledged a write while a partition of ${list(first.nodes)} cut off the leader`;
+  return met(failoverGoal, detail, { count: failovers.length, unit: 'failovers' });
+}
+
+/** Whichever node leads, if any does, it has been cut off. */
+function eachNodeSpared(
+  isolations: readonly Isolation[],
+  nodes: readonly NodeName[],
+): CountedItem | undefined {
+  const spared = isolations.flatMap((each) => (each.writer === undefined ? [] : each.nodes));
+  if (!nodes.every((node) => spared.includes(node))) return undefined;
+  const detail = 'no leader was known, and each node was cut off in turn while another acknowledged a write';
+  return met(failoverGoal, detail, { count: 1, unit: 'failovers' });
+}
+
+function whyNot(
+  isolations: readonly Isolation[],
+  { isLeaderKnown, hasClaims }: { readonly isLeaderKnown: boolean; readonly hasClaims: boolean },
+  plan: JudgedRun['plan'],
+): string {
+  if (plan.hasFixedPrimary && plan.failoverTimeoutMs === 0) return 'the adapter has `fixedPrimary: true`';
+  const [longest] = isolations
+    .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
+    .toSorted((a, b) => b.seconds - a.seconds);
+  if (longest?.hasServedOnBothSides && !hasClaims)
+    return 'both sides of a partition acknowledged writes, so they may have reached one node; add `leads` to the adapter, or set `leaderless: true`';
+  if (longest !== undefined)
+    return `no new leader acknowledged a write while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; ${longerWaitAdvice(plan)}`;
+  if (isolations.some(({ isDoubtful }) => isDoubtful))
+    return `the leader was only inferred, and was cut off only during other faults${hasClaims ? '' : '; add `leads` to the adapter'}`;
+  if (!isLeaderKnown)
+    return 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
+  return `no partition cut off the leader${remedyFor(plan)}`;
+}
+
+/** No trial of a campaign has a first failover, and `fuzz` lacks its flag. */
+function longerWaitAdvice({ failoverTimeoutMs }: JudgedRun['plan']): string {
+  return failoverTimeoutMs === 0
+    ? 'to wait longer, run `faultline test` with --failover-timeout'
+    : 'see --failover-timeout';
+}
+
+function remedyFor({ failoverTimeoutMs, turnedOff, targets = [] }: JudgedRun['plan']): string {
+  if (failoverTimeoutMs !== 0 || turnedOff?.includes('failover')) return '';
+  const shapes = targets.filter(({ fault }) => fault === 'partition');
+  const sparesLeader = shapes.length > 0 && !shapes.some(({ name }) => name.endsWith(':leader'));
+  return `; use --failover-timeout 20s in a test${sparesLeader ? ' with partition:leader' : ''}`;
+}
+
+function nodesText(nodes: readonly NodeName[]): string {
+  return `${list(nodes)} ${nodes.length === 1 ? 'was' : 'were'}`;
+}

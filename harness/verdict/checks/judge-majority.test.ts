@@ -1,0 +1,106 @@
+import { expect, test } from 'vitest';
+import { History } from '../../../checkers/history/history.ts';
+import { judgedRun } from '../check-run.ts';
+import { isolate, kill, nodes, partition, type Step, scriptedRun } from '../scripted-run.fixture.ts';
+import { judgeMajority } from './judge-majority.ts';
+
+const declared = { recoveryTimeoutMs: 10_000, nodesAvailableWithMajority: nodes };
+const restart: Step = [30, 'start', { nodes: { n1: { status: 'applied', was: 'dead', now: 'running' } } }];
+const never = () => false;
+
+const outcomeOf = (
+  steps: readonly Step[],
+  acknowledges: (node: string, at: number) => boolean | undefined = never,
+  plan = {},
+) => judgeMajority(scriptedRun(steps, acknowledges, { ...declared, ...plan }));
+
+test.each([
+  ['down', [kill(2, 'n1'), restart]],
+  ['cut off', [isolate(2, 'n1'), [30, 'stop-partition', {}]]],
+] as const)('a majority that serves nothing while n1 is %s is a violation', (state, steps) => {
+  expect(outcomeOf(steps).judgement?.result).toMatchObject({
+    validity: 'invalid',
+    summary: expect.stringMatching(
+      `for 28.0 s from 2.0 s on: n2 and n3 were up and connected, n1 was ${state}, and none of`,
+    ),
+    violations: [{ time: 12e9 }],
+  });
+});
+
+test('a write within each timeout meets the check, and a later stall does not', () => {
+  const steps = [kill(2, 'n1'), restart];
+  expect(outcomeOf(steps, (node, at) => node === 'n2' && at % 9 === 0).judgement?.result.validity).toBe(
+    'valid',
+  );
+  expect(outcomeOf(steps, (node, at) => node === 'n2' && at < 9).judgement?.result.validity).toBe('invalid');
+});
+
+test('without the declaration, the outage is listed with the field', () => {
+  const { judgement, events } = outcomeOf([kill(2, 'n1'), restart], never, {
+    nodesAvailableWithMajority: [],
+  });
+  expect(judgement).toBeUndefined();
+  expect(events).toMatchObject([
+    { excuse: 'majority-outage', reason: expect.stringContaining('availableWithMajority: true') },
+  ]);
+});
+
+test('an election may take five seconds, however short the recovery timeout is', () => {
+  const validityWithWritesEvery = (seconds: number) =>
+    outcomeOf([kill(2, 'n1'), restart], (node, at) => node === 'n2' && at % seconds === 0, {
+      recoveryTimeoutMs: 1_000,
+    }).judgement?.result.validity;
+  expect([4, 7].map(validityWithWritesEvery)).toEqual(['valid', 'invalid']);
+});
+
+test('in real time, a miss is unknown', () => {
+  const { judgement } = outcomeOf([kill(2, 'n1'), restart], never, { environment: 'local' });
+  expect(judgement?.items).toMatchObject([{ status: 'not-shown', obstacle: 'stall' }]);
+});
+
+const onN2 = (seen: object) => ({ targets: ['n2'], nodes: { n2: { status: 'applied', ...seen } } });
+
+test.each<[string, readonly Step[]]>([
+  ['two nodes are down', [kill(2, 'n1', 'n2')]],
+  ['one is down and another cut off', [kill(2, 'n1'), isolate(3, 'n2')]],
+  ['a node bridges the others', [partition(2, { n1: ['n2'], n2: ['n1'] })]],
+  ['a node is cut off in one direction', [partition(2, { n1: ['n2', 'n3'] })]],
+  ['a clock was set', [[1, 'bump-clock', onN2({ byMs: 5 })], [1.5, 'reset-clock', onN2({})], kill(2, 'n1')]],
+  ['a file was corrupted', [[1, 'corrupt', onN2({})], kill(2, 'n1')]],
+  ['another node is slowed', [[1, 'limit-cpu', onN2({})], kill(2, 'n1')]],
+  [
+    'faults change more often than the timeout',
+    [2, 11, 20, 29].map((at, i) => isolate(at, `n${(i % 3) + 1}`)),
+  ],
+])('nothing is owed if %s', (_, steps) => {
+  expect(outcomeOf(steps)).toEqual({ events: [] });
+});
+
+test('nothing is owed if a member of the majority has exited', () => {
+  const run = scriptedRun([kill(2, 'n1'), restart], never, declared);
+  const exit = { node: 'n2', at: 1e9, stage: 'operations', code: 1, lastWords: [] } as never;
+  expect(judgeMajority({ ...run, exits: [exit] })).toEqual({ events: [] });
+});
+
+test('nothing is owed if no client tried a write on the node that may lead', () => {
+  expect(outcomeOf([kill(2, 'n1'), restart], (node) => (node === 'n3' ? undefined : false))).toEqual({
+    events: [],
+  });
+});
+
+test.each([
+  ['before the outage', 1, 'valid'],
+  ['early in the outage', 3, 'valid'],
+  ['late in the outage', 9, 'invalid'],
+])('a majority serves after writes that began %s have timed out', (_, second, validity) => {
+  const { plan, timeline } = scriptedRun(
+    [isolate(2, 'n1'), [30, 'stop-partition', {}]],
+    (node, at) => (at === second ? false : (node === 'n2' && at > 25) || undefined),
+    declared,
+  );
+  const timeout = { time: (second + 15) * 1e9, error: { code: 'timeout' } };
+  const ops = [...timeline.history].map((op) => (op.type === 'fail' ? { ...op, ...timeout } : op));
+  const history = History.of(ops.toSorted((a, b) => a.time - b.time).map((op, index) => ({ ...op, index })));
+  const { judgement } = judgeMajority(judgedRun(plan, history, { exits: [] }, false));
+  expect(judgement?.result.validity).toBe(validity);
+});

@@ -1,0 +1,152 @@
+// Checks that a healthy majority acknowledges a write within the recovery timeout.
+
+import type { CheckResult } from '../../../checkers/checker.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { plural } from '../../../checkers/plural.ts';
+import type { ActivityScope } from '../../../checkers/raft/activity.ts';
+import { clientNodes, homeNodes } from '../../core/roles.ts';
+import { nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
+import { refusingNodes } from '../../facts/refusals.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
+import { excuseOutage } from '../excuses/excuses.ts';
+import { majorityOutage } from '../excuses/listed-excuses.ts';
+import { allowedStall } from '../excuses/outage-excuses.ts';
+import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
+import { isAnswer } from '../laps/call-errors.ts';
+import { majorityCheck, majoritySignature as signature } from '../signatures.ts';
+import { type HealthyPeriod, healthyPeriods } from './healthy-periods.ts';
+
+interface Outage {
+  readonly period: HealthyPeriod;
+  /** Nanoseconds since the start of the run. */
+  readonly from: number;
+  readonly to: number;
+  readonly attempts: number;
+}
+
+export interface MajorityOutcome {
+  readonly judgement?: Judgement;
+  /** The outage that the judgement is about. */
+  readonly stall?: ActivityScope;
+  readonly events?: readonly ExcusedEvent[];
+}
+
+/** A recovery timeout may have been chosen without an election in mind. */
+export const minTimeoutMs = 5_000;
+
+/** Says nothing about a run in which no such period outlasted the timeout. Only the periods that end before `endTime` count. */
+export function judgeMajority(run: JudgedRun, endTime = Infinity): MajorityOutcome {
+  const { recoveryTimeoutMs, nodesAvailableWithMajority: declaring = [] } = run.plan;
+  if (recoveryTimeoutMs === undefined) return {};
+  const timeoutNanos = Math.max(minTimeoutMs, recoveryTimeoutMs) * nanosPerMs;
+  const isDeclared = ({ down, cutOff }: HealthyPeriod): boolean =>
+    declaring.length > 0 && [...down, ...cutOff].every((node) => declaring.includes(node));
+  const periods = healthyPeriods(run, timeoutNanos)
+    .filter(({ to }) => run.timeline.history.time(to) < endTime)
+    .filter(
+      // Two nodes have no majority but both, which is the same as having no fault.
+      ({ majority, down, cutOff }) => majority.length + down.length + cutOff.length > 2,
+    );
+  const outages = periods.flatMap((period) => outageIn(period, timeoutNanos, run) ?? []);
+  const owed = outages.find(({ period }) => isDeclared(period));
+  if (owed !== undefined) return judgeOutage(owed, timeoutNanos, run);
+  const reason = run.plan.hasFixedPrimary
+    ? 'the adapter has `fixedPrimary: true`'
+    : 'the adapter lacks `availableWithMajority: true`';
+  const events = outages.flatMap((each) =>
+    excusedEvent(signature, briefText(each), { ...majorityOutage, reason }),
+  );
+  const served = periods.filter((period) => isDeclared(period) && hasServedWithoutOthers(period, run));
+  const [first] = served;
+  if (first === undefined) return { events };
+  const summary = `writes were acknowledged while ${sidesText(first)}`;
+  const evidence = { count: served.length, unit: 'cases' } as const;
+  return { judgement: asOneCheck(majorityCheck, { validity: 'valid', summary }, evidence), events };
+}
+
+/** For a run that has not ended: the sentence of a violation that nothing later can excuse. */
+export function settledOutage(run: JudgedRun): string | undefined {
+  if (mayYetBeExcused(run)) return undefined;
+  // A period must be over, because an exit of one of its nodes voids all of it.
+  const { history } = run.timeline;
+  const result = judgeMajority(run, history.time(history.length - 1)).judgement?.result;
+  return result?.validity === 'invalid' ? result.summary : undefined;
+}
+
+/** A large clock error excuses all outages of a run, even earlier ones. */
+export function mayYetBeExcused({ plan }: JudgedRun): boolean {
+  return plan.faults.some(({ name }) => name === 'clock' || name === 'monotonic');
+}
+
+function hasServedWithoutOthers({ from, to, down, cutOff }: HealthyPeriod, { timeline }: JudgedRun): boolean {
+  return (
+    down.length + cutOff.length > 0 && timeline.writesBetween(from, to).some(({ type }) => type === 'ok')
+  );
+}
+
+/** The first time that the period went without an acknowledged write for this long, although every member was asked. */
+function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): Outage | undefined {
+  const { history } = run.timeline;
+  // A write that began just before the period shows that the store served too.
+  const writes = run.timeline.writesBetween(0, period.to).filter(({ index }) => index > period.from);
+  const servedAt = writes.filter(({ type }) => type === 'ok').map(({ time }) => time);
+  const members = clientNodes(run.plan).filter((node) => period.majority.includes(node));
+  let from = history.time(period.from);
+  for (const to of [...servedAt, history.time(period.to)]) {
+    if (to - from >= timeoutNanos) {
+      const failed = writes.filter((op) => from < op.time && op.time <= to && !isAnswer(op));
+      // If the majority served in the end, its clients may only have waited for a former leader, so a write counts from when it began.
+      const askedAt = ({ index, time }: Op): number =>
+        servedAt.includes(to) ? history.time(history.partner(index)) : time;
+      // Any member may lead by now, so each must have failed a write late in the outage.
+      const asked = failed
+        .filter((op) => askedAt(op) > from + timeoutNanos / 2)
+        .flatMap((op) => askedNodes(op, run));
+      if (members.every((node) => asked.includes(node))) return { period, from, to, attempts: failed.length };
+    }
+    from = to;
+  }
+  return undefined;
+}
+
+/** A timeout names the node that was tried last, to which the client's own node had passed the call. */
+export function askedNodes(completion: Op, { plan }: JudgedRun): readonly (string | undefined)[] {
+  const own = completion.error?.code === 'timeout' ? [homeNodes(plan)(completion.process)] : [];
+  return [...own, completion.node, ...refusingNodes(completion, completion)];
+}
+
+function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun): MajorityOutcome {
+  const sentence = outageText(outage);
+  const ruling = excuseOutage({ nodes: [] }, run);
+  const events = excusedEvent(signature, sentence, ruling);
+  // Unlike after a stall at the end of a run, everything else has been checked.
+  if (ruling?.id === allowedStall.id) return { events };
+  const item = itemOfFailure({ kind: 'check', name: majorityCheck }, sentence, ruling);
+  const violations = [{ name: signature, sentence, time: outage.from + timeoutNanos }];
+  const result: CheckResult = ruling
+    ? { validity: 'unknown', summary: item.detail }
+    : { validity: 'invalid', summary: sentence, violations };
+  const stall = { nodes: outage.period.majority, from: outage.from, to: outage.to };
+  return { judgement: { name: majorityCheck, result, items: [item] }, stall, events };
+}
+
+function briefText({ period, from, to }: Outage): string {
+  const without = [...period.down, ...period.cutOff];
+  const seconds = ((to - from) / nanosPerSecond).toFixed(1);
+  return `${signature} for ${seconds} s${without.length === 0 ? '' : ` without ${list(without)}`}`;
+}
+
+function outageText({ period, from, to, attempts }: Outage): string {
+  const [since, length] = [from, to - from].map((nanos) => (nanos / nanosPerSecond).toFixed(1));
+  return `${signature} for ${length} s from ${since} s on: ${sidesText(period)}, and none of ${plural(attempts, 'write')} succeeded`;
+}
+
+function sidesText({ majority, down, cutOff }: HealthyPeriod): string {
+  const state = (nodes: readonly string[], text: string): readonly string[] =>
+    nodes.length === 0 ? [] : [`${list(nodes)} ${nodes.length === 1 ? 'was' : 'were'} ${text}`];
+  return [...state(majority, 'up and connected'), ...state(down, 'down'), ...state(cutOff, 'cut off')].join(
+    ', ',
+  );
+}

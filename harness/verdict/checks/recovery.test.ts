@@ -1,0 +1,156 @@
+import { expect, it } from 'vitest';
+import { History } from '../../../checkers/history/history.ts';
+import type { JudgedPlan, RecordedFacts } from '../../facts/recorded-facts.ts';
+import { faultBands } from '../../nemesis/registry.ts';
+import { judgedRun } from '../check-run.ts';
+import { levelOf } from '../excuses/excuses.ts';
+import { uncheckedFollowers } from '../notes/unchecked-followers.ts';
+import { judgeRecovery } from './recovery.ts';
+
+const nemesis = (f: string, status: string, evidence = {}) => [
+  { process: 'nemesis', f, time: 0, type: 'invoke' } as const,
+  { process: 'nemesis', f, time: 0, type: 'info', value: { status, evidence } } as const,
+];
+const write = (type: 'ok' | 'fail', seconds = 0) => [
+  { process: 0, f: 'write', value: 1, time: 0, type: 'invoke' } as const,
+  { process: 0, f: 'write', value: 1, time: seconds * 1e9, type } as const,
+];
+const plan = { nodes: ['n1'], faults: faultBands(['kill']), environment: 'sim', progressCalls: ['write'] };
+
+it.each([
+  [20.5, 'stall'],
+  [1, undefined],
+])('a run that is stopped after %d s without progress', (seconds, obstacle) => {
+  const history = History.of([
+    ...write('ok'),
+    ...nemesis('await-leader', 'skipped'),
+    ...write('fail', seconds),
+  ]);
+  const { stall } = judgeRecovery(judgedRun(plan, history, { exits: [] }, true));
+  expect(stall?.items[0]?.obstacle).toBe(obstacle);
+});
+
+const partial = { failures: 9, calls: 20, kind: 'boom' };
+const clean = { control: { failures: [], errorShares: {} } };
+const withShare = (share: number) => ({
+  control: { failures: [], errorShares: { '"write" fails: boom': share } },
+});
+const stops = { control: { failures: ['"write" is no longer served'], errorShares: {} } };
+const refuses = { control: { failures: ['"write" is always refused: boom'], errorShares: {} } };
+const local = { environment: 'local' };
+
+it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
+  ['fails in part', { partial }, clean, {}, 'violated'],
+  [
+    'does so without faults too',
+    { partial },
+    { control: { failures: ['"write" fails: boom'], errorShares: {} } },
+    {},
+    'met',
+    'without-faults',
+  ],
+  [
+    'gets another error without faults',
+    { partial },
+    { control: { failures: ['"write" fails: busy'], errorShares: {} } },
+    {},
+    'violated',
+  ],
+  ['gets the error about as often without faults', { partial }, withShare(0.2), {}, 'met', 'without-faults'],
+  ['gets the error only rarely without faults', { partial }, withShare(0.01), {}, 'violated'],
+  ['has no control run', { partial }, {}, {}, 'not-shown', 'no-control'],
+  ['belongs to a running cluster', { partial }, {}, { isAttached: true }, 'met', 'running-cluster'],
+  ['fails in part in real time', { partial }, clean, local, 'violated'],
+  [
+    'also times out in real time',
+    { partial: { ...partial, hasTimedOut: true } },
+    clean,
+    local,
+    'not-shown',
+    'real-time',
+  ],
+  ['never serves again, even without faults', {}, stops, {}, 'violated'],
+  ['refuses an action only after a fault', { refusal: 'boom' }, clean, {}, 'violated'],
+  ['refuses an action without faults too', { refusal: 'boom' }, refuses, {}, 'met', 'without-faults'],
+  ['refuses it for another reason without faults', { refusal: 'locked' }, refuses, {}, 'violated'],
+  [
+    'stops in the quiet time, as it does after a crash in the control run',
+    { isLate: true },
+    { control: { ...clean.control, afterCrash: stops.control.failures } },
+    {},
+    'not-shown',
+    'unclear-control',
+  ],
+  ['stops in the quiet time', { isLate: true }, clean, {}, 'violated'],
+])('a node that %s', (_, lost, facts, more, status, excuse) => {
+  const lostServices = [{ node: 'n1', f: 'write', error: 'boom', ...lost }];
+  const history = History.of([
+    ...nemesis('kill', 'applied'),
+    ...nemesis('await-recovery', 'failed', { lostServices }),
+  ]);
+  const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
+  const run = judgedRun({ ...plan, ...more }, history, { exits: [], nodeReturns, ...facts }, false);
+  const { nodes } = judgeRecovery(run);
+  expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
+});
+
+const followerStays = { control: { failures: [], errorShares: { 'a node lacks committed entries': 1 } } };
+
+it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
+  ['after a fault', clean, {}, 'violated'],
+  ['without faults too', followerStays, {}, 'met', 'without-faults'],
+  ['in real time', clean, local, 'met', 'slow-repair'],
+  [
+    'in real time, although it claims Raft',
+    clean,
+    { ...local, declaresRaft: true },
+    'not-shown',
+    'real-time',
+  ],
+  ['while a crash keeps another node down', { crashedNodes: ['n2'] }, {}, 'met', 'disturbed-follower'],
+])('a follower that stays behind %s', (_, facts, more, status, excuse) => {
+  const seen: RecordedFacts = {
+    exits: [],
+    nodeReturns: [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' }],
+    laggingFollowers: [{ node: 'n1', index: 205, owed: 566, waitedMs: 600_000 }],
+    ...facts,
+  };
+  const history = History.of(nemesis('kill', 'applied'));
+  const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'], ...more }, history, seen, false));
+  expect(nodes?.items[0]?.detail).toContain('n1 did not catch up: it stayed at index 205 for 600 s');
+  expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
+});
+
+it.each([
+  [{ sentBytes: 485e6 }, 'violated', '485 MB were sent to it in vain'],
+  [{ sentBytes: 110e6 }, 'violated', 'if one snapshot is that large, raise --final-timeout'],
+  [{ snapshots: 20 }, 'violated', 'it was sent a snapshot 20 times in that time'],
+  [{ unseen: 'the tap overflowed' }, 'not-shown', 'n1 may not have caught up: it was last seen at index 205'],
+])('a follower whose wait ended with %o', (ending, status, text) => {
+  const seen: RecordedFacts = {
+    ...clean,
+    exits: [],
+    nodeReturns: [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' }],
+    laggingFollowers: [{ node: 'n1', index: 205, owed: 566, waitedMs: 30_000, ...ending }],
+  };
+  const history = History.of(nemesis('kill', 'applied'));
+  const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'] }, history, seen, false));
+  expect(nodes?.items).toMatchObject([{ status, detail: expect.stringContaining(text) }]);
+});
+
+it.each<[string, string, Partial<JudgedPlan>, string[], string[]]>([
+  ['after a fault', 'kill', {}, [], ['n1 and n2']],
+  ['if one is known to be behind', 'kill', {}, ['n1'], ['n2']],
+  ['without faults', 'await-leader', {}, [], []],
+  ['if they need not catch up', 'kill', { allow: ['liveness'] }, [], []],
+])('the warning about unchecked followers %s', (_, call, more, behind, named) => {
+  const nodes = ['n1', 'n2'];
+  const seen: RecordedFacts = {
+    exits: [],
+    uncheckedFollowers: nodes.map((node) => ({ node, source: 'status' })),
+  };
+  const run = judgedRun({ ...plan, nodes, ...more }, History.of(nemesis(call, 'applied')), seen, false);
+  expect(uncheckedFollowers(run, behind).map((event) => [levelOf(event), event.signature])).toEqual(
+    named.map((names) => ['warning', `whether ${names} caught up after the last heal`]),
+  );
+});

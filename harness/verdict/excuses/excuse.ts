@@ -1,0 +1,97 @@
+// What a row of the table of excuses is, and the events that rows look at.
+
+import type { Wait } from '../../../checkers/actions/doubts.ts';
+import type { Step } from '../../../checkers/actions/steps.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import type { RemarkLevel } from '../../../checkers/remark.ts';
+import type { NodeName } from '../../core/environment.ts';
+import type { ExitCondition, JudgedPlan, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
+import type { Loss } from '../laps/lost-services.ts';
+import type { Timeline } from '../timeline.ts';
+
+export interface JudgedRun extends RecordedFacts {
+  readonly plan: JudgedPlan;
+  readonly timeline: Timeline;
+  /** The run has not reached its planned end. */
+  readonly isPartial: boolean;
+}
+
+/** Nodes that do not serve after the last heal. Without nodes, it is a missed deadline of a system that does serve. */
+export interface Outage {
+  readonly nodes: readonly NodeName[];
+  /** Only for a single node. */
+  readonly conditions?: readonly ExitCondition[] | undefined;
+  /** Only if no node accepts writes: those that no writer called. */
+  readonly untried?: readonly NodeName[] | undefined;
+  /** The node answers all calls in time, but some with an error. */
+  readonly isPrompt?: boolean;
+  /** The node is up, and only its position in the log is behind. */
+  readonly isFollower?: boolean;
+  /** Why that position is no longer known, as a clause. */
+  readonly unseen?: string | undefined;
+  /** The node is up, and its reads lack only keys that were written once, and that other nodes have. */
+  readonly lacksOnlyOldKeys?: boolean;
+  /** The run was stopped before the recovery timeout. */
+  readonly isCutShort?: boolean;
+}
+
+/** A call of an action or a property that ended without a result, or whose function never ended. */
+export interface OpenCall {
+  readonly step: Step;
+  /** `invalid-reply`: a schema's error. `hanging`: unlike a `running` function, it no longer does anything. */
+  readonly ending: 'outage' | 'error' | 'invalid-reply' | 'running' | 'hanging';
+  /** What its node had not yet recovered from, such as `kill` or `the start`. */
+  readonly disturbance?: string | undefined;
+  /** A later call of the step passed on the same node. */
+  readonly passedLater?: boolean;
+}
+
+/** Something that is wrong at the end of a run, and that its load or its length may explain. */
+export interface EndFailure extends Pick<Loss, 'rises'> {
+  /** `errors`: some calls fail, or a property does after the quiet time. In an `outage`, unlike a `hang`, all calls get replies. */
+  readonly kind: 'errors' | 'stale' | 'outage' | 'hang' | 'deadline';
+  readonly signature: string;
+  /** The share of the calls that get the error, or of the writes that a node lacks. */
+  readonly share?: number | undefined;
+  /** It is in the laps after the quiet time. */
+  readonly isLate?: boolean | undefined;
+  /** For a deadline. */
+  readonly wait?: Wait | undefined;
+}
+
+/** Returns why the event is excused, as a clause that fits after "because". */
+export type Rule<Event> = (event: Event, run: JudgedRun) => string | false | undefined;
+
+/** Describes an excuse for users, in reports and in `faultline list excuses`. */
+export interface ExcuseText {
+  readonly what: string;
+  readonly nodes: string;
+  readonly howLong: string;
+  /** Why a correct system may do that. */
+  readonly why: string;
+}
+
+export interface Excuse {
+  readonly id: string;
+  readonly level: RemarkLevel | ((event: ExcusedEvent) => RemarkLevel);
+  readonly text: ExcuseText;
+  /** `valid`, the default: the run can pass. `unknown`: it cannot, but a campaign's other trials can make up for it. `stall`: they cannot. */
+  readonly effect?: 'valid' | 'unknown' | 'stall';
+  readonly exit?: Rule<RecordedExit>;
+  readonly outage?: Rule<Outage>;
+  readonly openCall?: Rule<OpenCall>;
+  readonly endFailure?: Rule<EndFailure>;
+}
+
+export function has(event: Pick<Outage, 'conditions'>, ...wanted: readonly ExitCondition[]): boolean {
+  return wanted.some((each) => event.conditions?.includes(each));
+}
+
+export function roleOf(node: string, { plan }: JudgedRun): string {
+  return plan.roles?.find((role) => role.nodes.includes(node))?.name ?? 'a node';
+}
+
+/** The nodes, and those that they use. */
+export function withUsed(nodes: readonly NodeName[], { usedNodes, plan }: JudgedRun): readonly NodeName[] {
+  return nodes.flatMap((node) => [node, ...(usedNodes?.[node] ?? plan.nodes)]);
+}

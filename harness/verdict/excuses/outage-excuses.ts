@@ -1,0 +1,193 @@
+// The rows of the table of excuses for nodes that do not serve after the last heal.
+
+import { clockErrorMs, maxClockErrorMs } from '../../../checkers/faults/clock-error.ts';
+import { liveness } from '../../../checkers/faults/liveness.ts';
+import type { NodeName } from '../../core/environment.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
+import { failingDiskFaults } from '../../facts/disk-faults.ts';
+import { type Excuse, type JudgedRun, type Outage, withUsed } from './excuse.ts';
+import { dispensableNodes } from './intact-majority.ts';
+
+const diskFaultNames = failingDiskFaults.map((name) => `\`${name}\``).join(', ');
+
+/** The nodes and those that they use, without the damaged ones that an intact majority has to do without. */
+function withNeeded(outage: Outage, run: JudgedRun): readonly NodeName[] {
+  const dispensable = dispensableNodes(outage.nodes, run);
+  return withUsed(outage.nodes, run).filter((node) => !dispensable.includes(node));
+}
+
+export const allowedStall = {
+  id: 'allowed',
+  level: 'detail',
+  effect: 'unknown',
+  text: {
+    what: 'Not serving, and a missed deadline',
+    nodes: 'Every node',
+    howLong: 'The whole run',
+    why: 'You passed `--allow liveness`.',
+  },
+  outage: (_, { plan }) => plan.allow?.includes(liveness) === true && `--allow ${liveness} accepts it`,
+} as const satisfies Excuse;
+
+/** These follow from what was done to the system, or from what the user accepts. */
+const faultExcuses: readonly Excuse[] = [
+  allowedStall,
+  {
+    id: 'needs-operator',
+    level: 'detail',
+    effect: 'unknown',
+    text: {
+      what: 'Not serving',
+      nodes:
+        `A node that ${diskFaultNames} or \`corrupt\` has reached, and its users. After \`corrupt\`, not ` +
+        'an intact majority.',
+      howLong: 'The rest of the run',
+      why: 'A store may need an operator after its disk has failed.',
+    },
+    outage(outage, run) {
+      const hit =
+        run.timeline.firstHit(failingDiskFaults, withUsed(outage.nodes, run)) ??
+        run.timeline.firstHit(['corrupt'], withNeeded(outage, run));
+      return hit && `a store may need an operator after ${hit}`;
+    },
+  },
+  {
+    id: 'lost-state',
+    level: 'detail',
+    effect: 'unknown',
+    text: {
+      what: 'Not serving',
+      nodes:
+        'A node with `syncsLater` that has lost power, a Maelstrom node that was killed, and their users. ' +
+        'After a power loss, not an intact majority.',
+      howLong: 'The rest of the run',
+      why: 'Such a node does not claim to keep its state.',
+    },
+    outage(outage, run) {
+      const needed = (node: NodeName): boolean => withNeeded(outage, run).includes(node);
+      const [hit] = (run.plan.stateLosses ?? []).flatMap(
+        ({ faults, nodes }) => run.timeline.firstHit(faults, nodes.filter(needed)) ?? [],
+      );
+      return hit && `this system does not claim to keep its state after ${hit}`;
+    },
+  },
+  {
+    id: 'known-crash',
+    level: 'detail',
+    effect: 'unknown',
+    text: {
+      what: 'Not serving',
+      nodes: 'A node that a crash keeps down, and its users',
+      howLong: 'While it is down',
+      why: 'The crash is reported by itself.',
+    },
+    outage(outage, run) {
+      const down = withUsed(outage.nodes, run).find((node) => run.crashedNodes?.includes(node));
+      return down && `a crash keeps ${down} down`;
+    },
+  },
+  {
+    id: 'untried',
+    level: 'detail',
+    effect: 'unknown',
+    text: {
+      what: 'Accepting no write',
+      nodes: 'A cluster with a node that still serves reads, and that no writer called',
+      howLong: 'The whole run',
+      why: 'That node may be the leader.',
+    },
+    outage: ({ untried = [] }) => untried.length > 0 && `no write was attempted on ${untried.join(', ')}`,
+  },
+  {
+    id: 'clock',
+    level: 'detail',
+    effect: 'stall',
+    text: {
+      what: 'Not serving, and a missed deadline',
+      nodes: `A node whose clock was wrong by more than ${maxClockErrorMs / 60_000} minutes, and its users`,
+      howLong: 'The rest of the run',
+      why: 'Deadlines grow by a clock’s error only up to that limit.',
+    },
+    outage(outage, run) {
+      const nodes = outage.nodes.length === 0 ? run.plan.nodes : withUsed(outage.nodes, run);
+      const hit = run.timeline.firstHit(['clock', 'monotonic'], nodes);
+      if (hit === undefined || clockErrorMs(run.timeline.history) <= maxClockErrorMs) return false;
+      return `${hit} may have postponed its timers beyond any deadline`;
+    },
+  },
+];
+
+export const disturbedFollower = {
+  id: 'disturbed-follower',
+  level: 'detail',
+  text: {
+    what: 'A position in the log that stays behind',
+    nodes: 'A node that serves no stale reads, and that one of the rows from `allowed` to `clock` covers',
+    howLong: 'As long as that row says',
+    why: 'The cluster serves without it, and it may need an operator.',
+  },
+  outage(outage, run) {
+    if (outage.isFollower !== true) return false;
+    return faultExcuses.map((row) => row.outage?.(outage, run)).find((reason) => typeof reason === 'string');
+  },
+} as const satisfies Excuse;
+
+export const outageExcuses = [
+  disturbedFollower,
+  {
+    id: 'slow-repair',
+    level: 'detail',
+    text: {
+      what: 'A position in the log that stays behind, or missing keys that were written once',
+      nodes: 'Every node outside of the simulator, without `raft: true`, if another node has the data',
+      howLong: 'The whole run',
+      why: 'It may be repaired on a timer that a test in real time cannot wait for.',
+    },
+    outage: ({ isFollower, lacksOnlyOldKeys }, { plan }) =>
+      (isFollower === true || lacksOnlyOldKeys === true) &&
+      !traitsOf(plan.environment).hasVirtualTime &&
+      plan.declaresRaft !== true &&
+      'it may be repaired on a slow timer; --env sim can wait for that',
+  },
+  {
+    id: 'unseen-follower',
+    level: 'detail',
+    effect: 'stall',
+    text: {
+      what: 'A position in the log that was behind when it was last seen',
+      nodes: 'A node that no longer shows its position, or whose messages are no longer recorded',
+      howLong: 'If messages still implied the lag late in the wait, or resending ended the recording',
+      why: 'It may have caught up since.',
+    },
+    outage: ({ unseen }) =>
+      unseen !== undefined && `${unseen}; a \`status\` with \`appliedIndex\` would tell`,
+  },
+  ...faultExcuses,
+  {
+    id: 'real-time',
+    level: 'detail',
+    effect: 'stall',
+    text: {
+      what: 'Not serving, and a missed deadline',
+      nodes: 'Every node outside of the simulator, unless it answers in time and only some of its calls fail',
+      howLong: 'The whole run',
+      why: 'A slow machine looks like a stuck system.',
+    },
+    outage: ({ isPrompt }, { plan }) =>
+      !traitsOf(plan.environment).hasVirtualTime &&
+      isPrompt !== true &&
+      'in real time this cannot be distinguished from a slow machine',
+  },
+  {
+    id: 'cut-short',
+    level: 'detail',
+    effect: 'stall',
+    text: {
+      what: 'Accepting no write',
+      nodes: 'A cluster whose run was stopped, as by a trial’s CPU limit',
+      howLong: 'Until the recovery timeout',
+      why: 'It might still have recovered.',
+    },
+    outage: ({ isCutShort }) => isCutShort === true && 'the run was stopped before the recovery timeout',
+  },
+] as const satisfies readonly Excuse[];

@@ -1,0 +1,40 @@
+// Names the setting that a store with a limit on its keys needs, where a verdict may be due to the keys that Faultline adds. Pure.
+
+import type { Counterexample } from '../../../checkers/counterexample.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { isLaterWriteOnceKey, isWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
+import { adds } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
+
+const remedy = 'use --without write-once-keys';
+
+/** After a fault, such a loss is what these keys are there to find. */
+export function evictionAdvice(plan: PlanSummary, found: readonly Counterexample[]): readonly string[] {
+  const isOfAddedKeys = found.length > 0 && found.every(({ key }) => isWriteOnceKey(key));
+  if (!isOfAddedKeys || !adds(plan, 'write-once-keys') || plan.faults.length > 0) return [];
+  return [`if the store evicts or expires keys by design, ${remedy}`];
+}
+
+/** A full store still serves its old keys, and refuses the added ones this often in a row. */
+const minRefusals = 10;
+
+export function quotaAdvice(history: History): readonly string[] {
+  const outcomes = addedWriteOutcomes(history);
+  const refusals = outcomes.length - 1 - outcomes.lastIndexOf('ok');
+  return refusals < minRefusals ? [] : [`if the store has a quota on keys, ${remedy}`];
+}
+
+export function refusesAddedKeys(history: History): boolean {
+  const outcomes = addedWriteOutcomes(history);
+  return outcomes.length > 0 && !outcomes.includes('ok');
+}
+
+function addedWriteOutcomes(history: History): readonly string[] {
+  const outcomes: string[] = [];
+  for (let index = 0; index < history.length; index++) {
+    const type = history.type(index);
+    if (type !== 'invoke' && history.f(index) === 'write' && isLaterWriteOnceKey(history.key(index)))
+      outcomes.push(type);
+  }
+  return outcomes;
+}

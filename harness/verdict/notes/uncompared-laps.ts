@@ -1,0 +1,38 @@
+// Lists the errors of a closing lap that was not compared with the warm-up, because a node had crashed or kept exiting.
+
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { crashedReason } from '../../facts/lap-size.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
+import { recurringExits } from '../excuses/listed-excuses.ts';
+import { excusedEvent } from '../judgement.ts';
+import { errorKind, errorOf, isAnswer, isReply } from '../laps/call-errors.ts';
+import { callsBetween, type Ended } from '../laps/ended-calls.ts';
+
+const signature = 'the rate of errors after the faults';
+const maxQuotedErrors = 5;
+
+export function uncomparedLaps({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
+  const lap = timeline.calls.findLast(
+    ({ outcome }) => outcome.evidence.keepsCrashing === true || outcome.reason === crashedReason,
+  );
+  if (lap === undefined) return [];
+  const calls = callsBetween(timeline.history, plan, lap.index, lap.completion);
+  const failed = calls.filter((op) => !isAnswer(op));
+  const hasCrashed = lap.outcome.reason === crashedReason;
+  // Such a crash is the run's violation, and a node that cannot be reached adds nothing to it.
+  const isNews = hasCrashed ? failed.some(isReply) : failed.length > 0;
+  if (!isNews) return [];
+  const cause = hasCrashed ? crashedReason : 'a node kept exiting';
+  const reason = `${cause}; ${failed.length} of ${plural(calls.length, 'call')} in the closing lap failed with: ${quoteErrors(failed)}`;
+  return excusedEvent(signature, `${signature} was not checked`, { ...recurringExits, reason });
+}
+
+/** The most frequent error comes first. */
+function quoteErrors(failed: readonly Ended[]): string {
+  const kinds = [...groupBy(failed, errorKind).values()].sort((a, b) => b.length - a.length);
+  const quoted = kinds.slice(0, maxQuotedErrors).flatMap(([example]) => (example ? [errorOf(example)] : []));
+  const others = kinds.length - quoted.length;
+  return [...quoted, ...(others > 0 ? [plural(others, 'other error')] : [])].join('; ');
+}

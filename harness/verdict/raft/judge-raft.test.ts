@@ -1,0 +1,197 @@
+import { expect, it } from 'vitest';
+import type { Json } from '../../../checkers/json.ts';
+import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
+import { checkRaft } from '../../../checkers/raft/check-raft.ts';
+import { cluster, network } from '../../../checkers/raft/cluster.fixture.ts';
+import { raftOmissions, withoutCheckedRules } from '../../campaigns/fuzz/raft-omissions.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
+import { levelOf } from '../excuses/excuses.ts';
+import type { Judgement } from '../judgement.ts';
+import { circumstancesOf } from '../raft/circumstances.ts';
+import { judgeRaft } from './judge-raft.ts';
+
+const judge = (findings: RaftFindings, allow: string[] = []) =>
+  judgeRaft(findings, { plan: { environment: 'sim', declaresRaft: true, allow } } as unknown as JudgedRun)
+    .judgement as Judgement;
+
+it('counts what a valid run has checked, and lists the rules without a case', () => {
+  const c = cluster();
+  c.send('n2', 'n1', { forward: 7 });
+  const { result, items, excused = [] } = judge(c.findings());
+  expect(result.summary).toBe(
+    'Raft: 1 election, 2 votes and 1 commit checked; 1 of 11 messages not understood',
+  );
+  expect(items.map(({ name }) => name)).toContain('two-votes');
+  expect(items.map(({ name }) => name)).not.toContain('term-lost');
+  expect(excused).toMatchObject([
+    { excuse: 'idle-raft-rules', signature: expect.stringContaining('term-lost') },
+    {
+      excuse: 'raft-doubt',
+      signature: expect.stringContaining('not understood'),
+      reason: "they may be Raft's; map them with `raftMessage` in the adapter",
+    },
+  ]);
+  expect(excused.map(levelOf)).toEqual(['detail', 'warning']);
+  expect(withoutCheckedRules(excused, items)).toEqual(excused.slice(1));
+});
+
+it('lists a rule for many runs only if none had a case', () => {
+  const c = cluster();
+  const quiet = judge(c.findings()).items;
+  c.restart('n2');
+  c.ask('n2', 'n3', 2, [1, 1]);
+  expect(raftOmissions(quiet)[0]?.name).toContain('term-lost');
+  expect(raftOmissions([...quiet, ...judge(c.findings()).items])[0]?.name).not.toContain('term-lost');
+});
+
+it('lists the rules as not checked where no message can be seen, until one run checks them', () => {
+  const run = { plan: { declaresRaft: true }, raftUnseen: 'there is no tap' } as JudgedRun;
+  const { judgement, events = [] } = judgeRaft(undefined, run);
+  expect(judgement).toBeUndefined();
+  expect(withoutCheckedRules(events, [])).toMatchObject([
+    { excuse: 'unseen-raft', reason: 'there is no tap' },
+  ]);
+  expect(withoutCheckedRules(events, judge(cluster().findings()).items)).toEqual([]);
+});
+
+it('is unknown for unreadable or missing messages only if an adapter declares Raft', () => {
+  const raftObstacle = { seen: 'TLS records', remedy: 'turn it off' };
+  const declared = (facts: object) =>
+    judgeRaft(undefined, { plan: { declaresRaft: true }, ...facts } as JudgedRun).judgement?.result;
+  expect(declared({ raftObstacle })).toEqual({
+    validity: 'unknown',
+    summary: 'no Raft message could be read: the nodes sent TLS records; turn it off',
+  });
+  expect(declared({})?.validity).toBe('unknown');
+  expect(judgeRaft(undefined, { plan: { isKnownRaft: true }, raftObstacle } as JudgedRun)).toEqual({
+    events: [expect.objectContaining({ excuse: 'unseen-raft' })],
+  });
+});
+
+it('blames no adapter for a recording that ended before the first append, and keeps a breach before a gap', () => {
+  const run = { plan: { declaresRaft: true }, raftUnseen: 'packets were lost' } as JudgedRun;
+  const c = network();
+  c.ask('n1', 'n2', 1, [0, 0]);
+  expect(judgeRaft(c.findings(), run)).toMatchObject({ events: [{ reason: 'packets were lost' }] });
+  const broken = cluster();
+  for (const candidate of ['n1', 'n3']) broken.ask(candidate, 'n2', 2, [1, 1]);
+  expect(judgeRaft(broken.findings(), run).judgement?.result.validity).toBe('invalid');
+});
+
+it.each([
+  [undefined, 'valid', ['warning']],
+  ['0.7', 'valid', ['warning']],
+  ['0.8', 'valid', ['warning']],
+  ['0.10', 'invalid', []],
+])('with the version %s, a single voter that asks its learners is %s', (writtenFor, validity, levels) => {
+  const c = network();
+  const learners = ['n2', 'n3'];
+  for (const node of learners) c.ask('n1', node, 1, [0, 0], false);
+  for (const node of learners) c.append('n1', node, 1, [0, 0], [1]);
+  const requestedChanges = [{ from: c.events.length, targets: learners }];
+  for (const node of learners) c.ask('n1', node, 2, [1, 1]);
+  const run = {
+    plan: { writtenFor, faults: [], nodes: [] },
+    timeline: { calls: [] },
+  } as unknown as JudgedRun;
+  const { result, excused = [] } = judge(c.findings({ ...circumstancesOf(run), requestedChanges }));
+  expect(result.validity).toBe(validity);
+  expect(excused.filter(({ reason }) => reason.includes('votersOnly')).map(levelOf)).toEqual(levels);
+});
+
+it('says where checking ended', () => {
+  const events = cluster().events.map((event) => ({ ...event, time: event.time * 1e8 }));
+  expect(judge(checkRaft({ source: 'network', events, isCutOff: true })).result.caveat).toContain(
+    'after 1.8 s',
+  );
+});
+
+it.each<[string, Json, Json, string]>([
+  [
+    'vote',
+    { type: 'VoteReply', term: 1, yes: true, token: 'secret' },
+    { term: 1, success: true },
+    'VoteReply { type, term, yes, token }',
+  ],
+  [
+    'acknowledgment',
+    { term: 1, voteGranted: true },
+    { type: 'AppendReply', term: 1, ok: true },
+    'AppendReply { type, term, ok }',
+  ],
+])(
+  'is unknown without an understood %s, and names the unread message',
+  (kind, vote, acknowledgment, shape) => {
+    const c = network();
+    c.send('n1', 'n2', { term: 1, lastLogIndex: 0, lastLogTerm: 0 });
+    c.send('n2', 'n1', vote);
+    c.send('n1', 'n2', { term: 1, prevLogIndex: 0, entries: [{ term: 1 }], leaderCommit: 0 });
+    c.send('n2', 'n1', acknowledgment);
+    const { validity, summary } = judge(c.findings()).result;
+    expect(validity).toBe('unknown');
+    expect(summary).toContain(`no Raft ${kind} was understood`);
+    expect(summary).toContain(shape);
+    expect(JSON.stringify(c.events)).not.toContain('secret');
+  },
+);
+
+it('needs no vote for a leader that the others have joined', () => {
+  const c = network();
+  c.send('n2', 'n1', { join: 2 });
+  c.append('n1', 'n2', 1, [0, 0], [1, 1], 1);
+  expect(judge(c.findings()).result).toMatchObject({
+    validity: 'valid',
+    summary: expect.stringContaining('0 elections'),
+  });
+});
+
+it('makes one finding of a breach and its consequence, and another of a second bug', () => {
+  const c = cluster();
+  for (const leader of ['n1', 'n2']) {
+    c.ask(leader, 'n3', 2, [1, 1]);
+    c.append(leader, 'n3', 2, [1, 1], [], 1);
+  }
+  const names = (allow?: string[]) => judge(c.findings(), allow).result.violations?.map(({ name }) => name);
+  expect(c.rules()).toEqual(['two-votes', 'two-leaders']);
+  expect(names()).toEqual(['two-votes']);
+  expect(names(['two-votes'])).toEqual(['two-leaders']);
+  c.append('n1', 'n3', 1, [1, 1], [1], 1);
+  expect(names()).toEqual(['two-votes', 'term-decreased']);
+});
+
+it('lists a broken rule as violated, or as allowed, and never as one without a case', () => {
+  const c = cluster();
+  for (const candidate of ['n1', 'n3']) c.ask(candidate, 'n2', 2, [1, 1]);
+  const item = (allow?: string[]) =>
+    judge(c.findings(), allow).items.filter(({ name }) => name === 'two-votes');
+  expect(item()).toMatchObject([{ status: 'violated' }]);
+  expect(item(['two-votes'])).toMatchObject([
+    { status: 'met', detail: expect.stringMatching(/^broken but allowed/) },
+  ]);
+  const others = judge(cluster().findings()).items.filter(({ name }) => name !== 'two-votes');
+  expect(raftOmissions([...others, ...item()])[0]?.name).not.toContain('two-votes');
+});
+
+it.each([
+  [2, 'unknown'],
+  [3, 'valid'],
+])('with unread entries, a commit on %i of five nodes is %s', (copies, validity) => {
+  const c = network();
+  const followers = ['n2', 'n3', 'n4', 'n5'];
+  for (const node of followers) c.ask('n1', node, 1, [0, 0]);
+  for (const node of followers.slice(0, copies - 1)) {
+    c.send('n1', node, { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [[1, 'x']], leaderCommit: 0 });
+    c.send(node, 'n1', { term: 1, success: true });
+  }
+  c.send('n1', 'n2', { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [[1, 'y']], leaderCommit: 1 });
+  expect(judge(c.findings()).result.validity).toBe(validity);
+});
+
+it('warns of two copies of an entry whose bytes differ', () => {
+  const c = cluster();
+  for (const data of ['CAE=', 'CAI='])
+    c.send('n1', 'n2', { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [{ term: 1, data }] });
+  expect(judge(c.findings()).excused?.filter((event) => levelOf(event) === 'warning')).toMatchObject([
+    { signature: "Raft's rules for the commands of some entries" },
+  ]);
+});
