@@ -53,15 +53,17 @@ async function campaign(
   const unsettled: number[] = [];
   const checked: number[] = [];
   const started: number[] = [];
+  const deferrals: unknown[] = [];
   const draw = (seed: number): PlannedTrial => ({
     seed,
     features: ['workload=register', `nemesis=${faultOf(seed)}`],
     faults: [faultOf(seed) ?? ''],
-    async run({ wasDeferred }) {
+    async run({ deferral }) {
       started.push(seed);
+      deferrals.push(deferral);
       if (seed === interruptAt) interruption.abort();
       for (let turn = 0; turn < (seed % 2 === 0 ? 1 : 5); turn++) await setImmediate();
-      const isDeferred = doubtful.includes(seed) && !wasDeferred;
+      const isDeferred = doubtful.includes(seed) && deferral !== 'settling';
       const line = isDeferred ? validTrial(seed, { isUnknown: true }) : lineOf(seed);
       return { line, isDeferred, [Symbol.asyncDispose]: () => Promise.resolve() };
     },
@@ -103,6 +105,7 @@ async function campaign(
     lines,
     fromCorpus,
     started,
+    deferrals,
     checked,
     unfinished,
     unsettled,
@@ -120,6 +123,11 @@ describe('a trial that stops in doubt', () => {
     expect(started).toEqual([101, 102, 103, 101, 1, 2, 2, 3]);
     expect([ended, seeds]).toEqual(['finished', [102, 103, 101, 1, 2, 3]]);
     expect(lines.at(-1)?.totalTrials).toBe(6);
+  });
+
+  it('may stop for a stall too while other trials of the opening wait', async () => {
+    const { deferrals } = await campaign(validTrial, { ...options, lastSeed: 1 });
+    expect(deferrals).toEqual(['on-doubt-or-stall', 'on-doubt-or-stall', 'on-doubt', 'settling', 'on-doubt']);
   });
 
   it.each([1, 5])('runs again with %i jobs even if it was the last', async (jobs) => {

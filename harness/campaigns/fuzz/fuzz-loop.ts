@@ -60,14 +60,9 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
   const run = async (scheduled: Scheduled) => {
     using observer = observe(scheduled.trial);
     try {
-      const { trial, wasDeferred = false } = scheduled;
-      const finished = await trial.run({
-        signal: stop,
-        deadline,
-        observer,
-        mayDefer: !wasDeferred,
-        wasDeferred,
-      });
+      const { trial } = scheduled;
+      const deferral = queue.deferralFor(scheduled);
+      const finished = await trial.run({ signal: stop, deadline, observer, deferral });
       if (finished.isDeferred === true && !stop.aborted) {
         await finished[Symbol.asyncDispose]();
         queue.defer(scheduled);

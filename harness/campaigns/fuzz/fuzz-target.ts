@@ -59,16 +59,20 @@ export interface PlannedTrial {
   run(control: TrialControl): Promise<FinishedTrial>;
 }
 
+/**
+ * When a trial should stop, to run again after the opening. `on-doubt`: its laps would take long to settle a doubt. `on-doubt-or-stall`:
+ * also if its nodes spin while it waits for them. `settling`: this is that second run, which counts as overdue from its start.
+ */
+export type Deferral = 'on-doubt' | 'on-doubt-or-stall' | 'settling';
+
 export interface TrialControl {
   /** Stops the trial at once. */
   readonly signal: AbortSignal;
   /** The end of the campaign's time. It cuts off the trial, unless that is overdue. */
   readonly deadline?: AbortSignal | undefined;
   readonly observer?: TrialObserver | undefined;
-  /** The trial should stop if it would take long to settle a doubt about its recovery. */
-  readonly mayDefer?: boolean;
-  /** It runs again to settle such a doubt, and counts as overdue from its start. */
-  readonly wasDeferred?: boolean;
+  /** Absent if the trial must run to its verdict. */
+  readonly deferral?: Deferral | undefined;
 }
 
 export interface TrialObserver {

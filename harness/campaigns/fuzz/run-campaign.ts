@@ -140,7 +140,7 @@ export async function runCampaign(
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
       onDeferred: (trial) =>
-        say(`${trialName(trial)} may have more errors after its faults than before, so it will run again`),
+        say(`${trialName(trial)} needs more time to show whether the store recovers, so it will run again`),
       onUnsettled: (trial) => recorder.omissions.push(unsettledDoubt(trial)),
       withAcceptance: (line) => withAcceptance(line, prepared),
       onInterrupted: (trial) => recorder.keepInterrupted(trial),
@@ -202,8 +202,8 @@ function unsettledDoubt(trial: PlannedTrial): Omission {
   return {
     level: 'warning',
     kind: 'other',
-    name: `the errors after the faults of ${trialName(trial)}`,
-    why: 'they may have become more frequent, but the campaign ended before it ran that trial again',
+    name: `the recovery in ${trialName(trial)}`,
+    why: 'it was in doubt, and the campaign ended before it ran that trial again',
   };
 }
 

@@ -1,6 +1,6 @@
 // Hands out the trials of a campaign's schedule, takes back those that are deferred, and knows which have not been counted.
 
-import type { PlannedTrial, TrialSource } from './fuzz-target.ts';
+import type { Deferral, PlannedTrial, TrialSource } from './fuzz-target.ts';
 import {
   type LeftOut,
   leftOut,
@@ -72,8 +72,14 @@ export class TrialQueue {
     while (this.#deferred.length > 0 && !this.#limits.hasEnded()) yield this.#deferred.shift() as Scheduled;
   }
 
+  /** A stall must be simulated in full sooner or later, so deferring it pays only while the opening waits. */
+  deferralFor(scheduled: Scheduled): Deferral {
+    if (this.unsettled.has(scheduled.trial)) return 'settling';
+    return this.#head.slice(0, -1).includes(scheduled) ? 'on-doubt-or-stall' : 'on-doubt';
+  }
+
   defer(scheduled: Scheduled): void {
-    this.#deferred.push({ ...scheduled, wasDeferred: true });
+    this.#deferred.push(scheduled);
     this.unsettled.add(scheduled.trial);
   }
 

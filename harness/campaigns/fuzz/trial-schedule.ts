@@ -19,7 +19,6 @@ export interface Scheduled {
   readonly isFromCorpus: boolean;
   /** It is the trial of a seed in the campaign's range. */
   readonly isDrawn?: true;
-  readonly wasDeferred?: true;
 }
 
 /** Enough to draw each named fault, unless only a larger cluster has its target. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { isolate, nodes, type Step, scriptedRun } from '../../../verdict/scripted-run.fixture.ts';
-import { isLongOverdue, isOverdue, longStallMs } from './overdue.ts';
+import { isLongOverdue, isOverdue, isStalled, longStallMs } from './overdue.ts';
 import { trialChecklist } from './trial-coverage.ts';
 
 const fault = (from: number, to: number): Step[] => [isolate(from, 'n1'), [to, 'stop-partition', {}]];
@@ -24,7 +24,7 @@ it.each([
   ['the fault is still active', false, runOf([isolate(5, 'n1')], ['n1'])],
   ['the fault has just been healed', false, runOf(fault(5, 29.5), ['n1'])],
 ])('if %s, a stopped trial is overdue and keeps its campaign from passing: %s', (_, expected, run) => {
-  expect(isOverdue(run)).toBe(expected);
+  expect([isOverdue(run), isStalled(run)]).toEqual([expected, expected]);
   const [item] = trialChecklist({ ...run, verdict: {} } as TestRun, { reason: 'stopped', wasHealthy: false });
   expect(item?.obstacle === 'stall').toBe(expected);
 });
@@ -37,6 +37,7 @@ it.each([
   const { plan, history } = runOf([[30, 'phase', {}]], []);
   const ops = [...history].map((op) => (op.f === 'phase' ? { ...op, value } : op));
   expect(isOverdue({ plan, history: History.of(ops) })).toBe(expected);
+  expect(isStalled({ plan, history: History.of(ops) })).toBe(false);
 });
 
 it('a short wait is enough to finish a trial, but not to call it stalled', () => {

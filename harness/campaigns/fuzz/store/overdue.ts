@@ -16,11 +16,19 @@ interface Recorded {
 
 /** A shorter wait may be an ordinary failover or restart. */
 const longWaitMs = 5_000;
+/** Nodes that spin reach a CPU limit in little simulated time. */
+const shortWaitMs = 1_000;
 
-/** Such a trial is finished. A false alarm costs only time, and nodes that spin reach a limit in little simulated time. */
+/** Such a trial is finished. A false alarm costs only time. */
 export function isOverdue(trial: Recorded): boolean {
   const isRecovering = new Timeline(trial.history, trial.plan, []).indexOf('recovery') !== Infinity;
-  return isRecovering || hasWaited(trial, 1_000);
+  return isRecovering || hasWaited(trial, shortWaitMs);
+}
+
+/** Such a trial waits for its store, and has not reached its final reads. */
+export function isStalled(trial: Recorded): boolean {
+  const isEnding = new Timeline(trial.history, trial.plan, []).indexOf('final') !== Infinity;
+  return !isEnding && hasWaited(trial, shortWaitMs);
 }
 
 /** If such a trial cannot be finished, its campaign is unknown. */

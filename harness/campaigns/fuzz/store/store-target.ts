@@ -104,8 +104,8 @@ export async function storeTarget(
             using observer = observe(trials.planned(test));
             const onActivity = (activity: Activity): void =>
               observer.onActivity(() => `measuring, ${activity() ?? 'running'}`);
-            const mayDefer = hasOpening(plan);
-            return await trials.run(test, { signal, observer: { ...observer, onActivity }, mayDefer });
+            const deferral = hasOpening(plan) ? 'on-doubt' : undefined;
+            return await trials.run(test, { signal, observer: { ...observer, onActivity }, deferral });
           },
           signal,
           say,
@@ -193,7 +193,7 @@ async function openingOf(
 function alreadyRun(planned: PlannedTrial, trial: StoreTrial): PlannedTrial {
   return {
     ...planned,
-    run: async (control) => (control.wasDeferred === true ? planned.run(control) : trial),
+    run: async (control) => (control.deferral === 'settling' ? planned.run(control) : trial),
   };
 }
 

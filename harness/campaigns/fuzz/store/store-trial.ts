@@ -143,6 +143,7 @@ async function runInScratch(executor: TrialExecutor, context: Context): Promise<
     return {
       line: { ...drawnOf(context), digest: '', simulatedMs: 0, events: 0, ...outcome },
       isOutOfTime: outcome.note === timeWasUp,
+      isDeferred: outcome.note === wasInDoubt,
       ...removal,
     };
   }

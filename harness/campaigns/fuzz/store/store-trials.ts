@@ -76,7 +76,7 @@ export class StoreTrials {
       ...defined({ opening: parts, lengthMs }),
       isNeeded: () => this.#possibleTest(test) !== undefined && (!isOptional || aimsAt.some(isRare)),
       run: (control) =>
-        control.wasDeferred === true
+        control.deferral === 'settling'
           ? this.#settle(this.#possibleTest(test) ?? test, control)
           : this.#runPossible(this.#possibleTest(test) ?? test, control),
     };

@@ -5,7 +5,7 @@ import { readSavedRun } from '../../../run-directory/read-run.ts';
 import { readActivity } from '../../../terminal/activity-file.ts';
 import { samplingLabel } from '../../../terminal/run-status.ts';
 import type { TrialControl } from '../fuzz-target.ts';
-import { isOverdue } from './overdue.ts';
+import { isOverdue, isStalled } from './overdue.ts';
 
 export const timeWasUp = "stopped when the campaign's time was up";
 export const wasInDoubt = 'stopped to be settled later';
@@ -30,8 +30,8 @@ export class TrialStop implements Disposable {
   #state: 'running' | 'overdue' | 'ended';
   #doubtTimer: NodeJS.Timeout | undefined;
 
-  constructor({ signal, deadline, observer, wasDeferred }: TrialControl) {
-    this.#state = wasDeferred === true ? 'overdue' : 'running';
+  constructor({ signal, deadline, observer, deferral }: TrialControl) {
+    this.#state = deferral === 'settling' ? 'overdue' : 'running';
     this.signal = AbortSignal.any([signal, this.#limit.signal]);
     this.#observer = observer;
     this.#listener = deadline && addAbortListener(deadline, () => void this.unlessOverdue(timeWasUp));
@@ -58,6 +58,12 @@ export class TrialStop implements Disposable {
     this.#doubtTimer = setInterval(() => {
       if (readActivity(this.#locate())?.startsWith(samplingLabel) === true) this.now(wasInDoubt, true);
     }, doubtPollMs);
+  }
+
+  async ifStalled(): Promise<void> {
+    const directory = this.#locate();
+    if (directory === undefined || this.#state !== 'running') return;
+    if (await readSavedRun(directory).then(isStalled, () => false)) this.now(wasInDoubt, true);
   }
 
   now(reason: string, wasHealthy = false): void {
