@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { isolate, nodes, type Step, scriptedRun } from '../../../verdict/scripted-run.fixture.ts';
-import { isLongOverdue, isOverdue, isStalled, longStallMs } from './overdue.ts';
+import { isLongOverdue, isOverdue, isStuckSince, longStallMs } from './overdue.ts';
 import { trialChecklist } from './trial-coverage.ts';
 
 const fault = (from: number, to: number): Step[] => [isolate(from, 'n1'), [to, 'stop-partition', {}]];
@@ -14,6 +14,24 @@ function runOf(steps: readonly Step[], failing: readonly string[], code = 'timeo
   return { plan, history: History.of(ops) };
 }
 
+const withTimeout = (run: ReturnType<typeof runOf>, recoveryTimeoutMs = 60_000) => ({
+  ...run,
+  plan: { ...run.plan, recoveryTimeoutMs },
+});
+
+it('a trial is not stuck if its wait began later, or is far advanced', () => {
+  expect(isStuckSince(withTimeout(runOf(fault(5, 26), ['n1'])), 20e9)).toBe(false);
+  expect(isStuckSince(withTimeout(runOf(fault(5, 10), ['n1'])), 20e9)).toBe(true);
+  expect(isStuckSince(withTimeout(runOf(fault(5, 10), ['n1']), 30_000), 20e9)).toBe(false);
+});
+
+it('a trial is stuck if its end takes that long', () => {
+  const { plan, history } = runOf([[20, 'phase', {}]], []);
+  const ops = [...history].map((op) => (op.f === 'phase' ? { ...op, value: 'final' } : op));
+  const run = withTimeout({ plan, history: History.of(ops) });
+  expect([isStuckSince(run, 19e9), isStuckSince(run, 25e9)]).toEqual([false, true]);
+});
+
 it.each([
   ['a node hangs after a heal', true, runOf(fault(5, 10), ['n1'])],
   ['it still hangs during the next fault', true, runOf([...fault(5, 10), isolate(11, 'n2')], ['n1'])],
@@ -24,7 +42,7 @@ it.each([
   ['the fault is still active', false, runOf([isolate(5, 'n1')], ['n1'])],
   ['the fault has just been healed', false, runOf(fault(5, 29.5), ['n1'])],
 ])('if %s, a stopped trial is overdue and keeps its campaign from passing: %s', (_, expected, run) => {
-  expect([isOverdue(run), isStalled(run)]).toEqual([expected, expected]);
+  expect([isOverdue(run), isStuckSince(withTimeout(run), 25e9)]).toEqual([expected, expected]);
   const [item] = trialChecklist({ ...run, verdict: {} } as TestRun, { reason: 'stopped', wasHealthy: false });
   expect(item?.obstacle === 'stall').toBe(expected);
 });
@@ -37,7 +55,7 @@ it.each([
   const { plan, history } = runOf([[30, 'phase', {}]], []);
   const ops = [...history].map((op) => (op.f === 'phase' ? { ...op, value } : op));
   expect(isOverdue({ plan, history: History.of(ops) })).toBe(expected);
-  expect(isStalled({ plan, history: History.of(ops) })).toBe(false);
+  expect(isStuckSince(withTimeout({ plan, history: History.of(ops) }), 25e9)).toBe(false);
 });
 
 it('a short wait is enough to finish a trial, but not to call it stalled', () => {

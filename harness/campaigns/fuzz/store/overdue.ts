@@ -25,10 +25,13 @@ export function isOverdue(trial: Recorded): boolean {
   return isRecovering || hasWaited(trial, shortWaitMs);
 }
 
-/** Such a trial waits for its store, and has not reached its final reads. */
-export function isStalled(trial: Recorded): boolean {
-  const isEnding = new Timeline(trial.history, trial.plan, []).indexOf('final') !== Infinity;
-  return !isEnding && hasWaited(trial, shortWaitMs);
+/** Whether the trial has waited for its store ever since this time in its history, and has most of the recovery timeout still before it. */
+export function isStuckSince(trial: Recorded, time: number): boolean {
+  const { history, plan } = trial;
+  const ms = (history.time(history.length - 1) - time) / nanosPerMs;
+  if (ms >= (plan.recoveryTimeoutMs ?? 0) / 4) return false;
+  const finalAt = new Timeline(history, plan, []).timeOf('final');
+  return finalAt === Infinity ? hasWaited(trial, Math.max(ms, shortWaitMs)) : finalAt <= time;
 }
 
 /** If such a trial cannot be finished, its campaign is unknown. */

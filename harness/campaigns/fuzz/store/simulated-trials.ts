@@ -14,7 +14,7 @@ import { WarmRuns, type WarmSimulation } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { TrialControl } from '../fuzz-target.ts';
-import { overdueCpuFactor, probeCpuLimitMs, stallCheckCpuMs, trialCpuLimitMs } from './cpu-limits.ts';
+import { firstStallCheckMs, overdueCpuFactor, probeCpuLimitMs, trialCpuLimitMs } from './cpu-limits.ts';
 import { firstSeed, isOpeningSeed } from './opening/opening-tests.ts';
 import type { TrialConfig } from './search-space.ts';
 import { type Execution, type Repetition, type TrialExecutor, TrialStopped } from './store-trial.ts';
@@ -31,8 +31,6 @@ interface Circumstances {
   readonly scratch: string;
   readonly control: TrialControl;
   readonly maxCpuMs: number;
-  /** The CPU time between two checks for a stall that defers the trial. Infinite if none does. */
-  readonly stallCheckMs: number;
 }
 
 interface Limited<Recorded> {
@@ -84,9 +82,7 @@ export class SimulatedTrials implements TrialExecutor {
         usageMessage = usageMessageIn(line) ?? usageMessage;
       },
     };
-    const stallCheckMs =
-      control.deferral === 'on-doubt-or-stall' ? stallCheckCpuMs(this.#finishedCpuMs) : Infinity;
-    const circumstances = { simulation, scratch, control, maxCpuMs, stallCheckMs };
+    const circumstances = { simulation, scratch, control, maxCpuMs };
     const run = await withinLimits(circumstances, (limited) => this.#warm.simulate(scratch, limited));
     const { recorded, stopped, usedMs } = run;
     const { folder, exitCode } = recorded;
@@ -172,16 +168,17 @@ async function verify(run: TrialRun, circumstances: Circumstances): Promise<Limi
 }
 
 async function withinLimits<Recorded>(
-  { simulation, control, maxCpuMs, stallCheckMs }: Circumstances,
+  { simulation, control, maxCpuMs }: Circumstances,
   simulate: (simulation: StoreSimulation) => Promise<Recorded>,
 ): Promise<Limited<Recorded>> {
   using stop = new TrialStop(control);
   // A trial in real time is never deferred, because another run would not repeat its doubt.
   if (control.deferral !== undefined && control.deferral !== 'settling') stop.whenInDoubt();
-  using limit = new CpuLimit(Math.min(stallCheckMs, maxCpuMs), async (limitMs) => {
+  const firstCheckMs = control.deferral === 'on-doubt-or-stall' ? firstStallCheckMs : Infinity;
+  using limit = new CpuLimit(Math.min(firstCheckMs, maxCpuMs), async (limitMs) => {
     if (limitMs < maxCpuMs) {
-      await stop.ifStalled();
-      return stop.signal.aborted ? undefined : Math.min(limitMs + stallCheckMs, maxCpuMs);
+      await stop.ifStuck();
+      return stop.signal.aborted ? undefined : Math.min(2 * limitMs, maxCpuMs);
     }
     const reason = `stopped at the CPU limit of ${formatDurationMs(limitMs)}; raise it with --trial-cpu`;
     if (limitMs > maxCpuMs) stop.now(reason);

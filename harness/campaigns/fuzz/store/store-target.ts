@@ -104,7 +104,7 @@ export async function storeTarget(
             using observer = observe(trials.planned(test));
             const onActivity = (activity: Activity): void =>
               observer.onActivity(() => `measuring, ${activity() ?? 'running'}`);
-            const deferral = hasOpening(plan) ? 'on-doubt' : undefined;
+            const deferral = hasOpening(plan) ? 'on-doubt-or-stall' : undefined;
             return await trials.run(test, { signal, observer: { ...observer, onActivity }, deferral });
           },
           signal,

@@ -5,7 +5,7 @@ import { readSavedRun } from '../../../run-directory/read-run.ts';
 import { readActivity } from '../../../terminal/activity-file.ts';
 import { samplingLabel } from '../../../terminal/run-status.ts';
 import type { TrialControl } from '../fuzz-target.ts';
-import { isOverdue, isStalled } from './overdue.ts';
+import { isOverdue, isStuckSince } from './overdue.ts';
 
 export const timeWasUp = "stopped when the campaign's time was up";
 export const wasInDoubt = 'stopped to be settled later';
@@ -28,6 +28,8 @@ export class TrialStop implements Disposable {
   readonly #listener: Disposable | undefined;
   #locate = (): string | undefined => undefined;
   #state: 'running' | 'overdue' | 'ended';
+  /** Where the history ended at the previous `ifStuck`. */
+  #lastTime: number | undefined;
   #doubtTimer: NodeJS.Timeout | undefined;
 
   constructor({ signal, deadline, observer, deferral }: TrialControl) {
@@ -60,10 +62,14 @@ export class TrialStop implements Disposable {
     }, doubtPollMs);
   }
 
-  async ifStalled(): Promise<void> {
+  /** Stops the trial if it has been stalled since the previous call. */
+  async ifStuck(): Promise<void> {
     const directory = this.#locate();
     if (directory === undefined || this.#state !== 'running') return;
-    if (await readSavedRun(directory).then(isStalled, () => false)) this.now(wasInDoubt, true);
+    const trial = await readSavedRun(directory).catch(() => undefined);
+    if (trial === undefined || trial.history.length === 0) return;
+    if (this.#lastTime !== undefined && isStuckSince(trial, this.#lastTime)) this.now(wasInDoubt, true);
+    this.#lastTime = trial.history.time(trial.history.length - 1);
   }
 
   now(reason: string, wasHealthy = false): void {
