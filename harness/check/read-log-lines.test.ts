@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { watchLogs } from '../controller/observers/watch-logs.ts';
+import { watchLogs } from '../controller/observers/logs/watch-logs.ts';
 import { type ArrivedLine, readLogLines } from './read-log-lines.ts';
 
 test('each line of a log has the time of its arrival', async () => {

@@ -1,12 +1,16 @@
 // A control run is the same test without faults. It shows which failures at the end of a run its load and its length explain.
 
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { ExcusedEvent } from '../../checkers/excused-event.ts';
 import { copyDirectory } from '../core/copy-directory.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import type { Control } from '../facts/recorded-facts.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
 import { readSavedRun } from '../run-directory/read-run.ts';
+import type { RunDirectory } from '../run-directory/run-directory.ts';
 import { judgedRun } from '../verdict/check-run.ts';
 import { controlOf } from '../verdict/checks/control-facts.ts';
 import { controlDirectory, wrongResultsOf } from '../verdict/checks/judge-control.ts';
@@ -16,6 +20,7 @@ import { slowLap } from '../verdict/excuses/listed-excuses.ts';
 import { shortfallOf, stalledWrite } from '../verdict/laps/compare-laps.ts';
 import { controlLapsFor } from '../verdict/laps/weigh-laps.ts';
 import type { Lap } from '../verdict/timeline.ts';
+import type { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
 
 /** What a control run that did not reach its end has shown. */
@@ -91,4 +96,18 @@ export function controlPlan(plan: TestPlan, run: JudgedRun, directory: string): 
     // Its error rates are compared with the closing lap's, which gets all calls.
     avoidRefusals: false,
   };
+}
+
+export type ControlRunner = (plan: TestPlan) => Promise<{ run: TestRun; directory: RunDirectory }>;
+
+/** For a run that is not simulated. */
+export async function makeControlRun(plan: TestPlan, state: RunState, run: ControlRunner): Promise<Control> {
+  const judged = state.judgedSoFar();
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-control-'));
+  try {
+    const control = await run(controlPlan(plan, judged, directory));
+    return await takeControl(control.directory.path, control.run.result, state.directory.path);
+  } finally {
+    await rm(directory, { recursive: true, force: true });
+  }
 }

@@ -36,7 +36,7 @@ function onePerReachedRole(injections: readonly Injection[], context: FaultConte
     (each) =>
       roleOf(each) !== undefined && injections.find((other) => roleOf(other) === roleOf(each)) === each,
   );
-  const reached = context.reachedNodes?.();
+  const reached = context.run.reachedNodes();
   const servesClients = (each: Injection): number => Math.sign(roleOf(each)?.clientNodes.length ?? 0);
   // Without a view of the traffic, only the clients' own roles are certain to be reached.
   const chosen =

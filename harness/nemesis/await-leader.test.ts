@@ -12,6 +12,7 @@ function waiting(claims: LeaderClaim[][]) {
     environment: cluster.environment(),
     system: cluster.system(),
     timer: cluster.timer,
+    leaderEvidence: {},
   });
   return { cluster, invoke: (signal = never) => nemesis.invoke({ f: 'await-leader' }, signal) };
 }
@@ -59,7 +60,12 @@ describe('waiting for a leader', () => {
         return polls === 2 ? new Promise(() => {}) : [claim('n2', 1)];
       },
     };
-    const { nemesis } = awaitLeader({ environment: cluster.environment(), system, timer: cluster.timer });
+    const { nemesis } = awaitLeader({
+      environment: cluster.environment(),
+      system,
+      timer: cluster.timer,
+      leaderEvidence: {},
+    });
     expect(await nemesis.invoke({ f: 'await-leader' }, never)).toMatchObject({
       status: 'applied',
       evidence: { leader: 'n2', ms: 2_600 },
@@ -76,7 +82,12 @@ describe('waiting for a leader', () => {
         if (rounds++ < 3) throw new Error('there is no leader yet');
       },
     };
-    const { nemesis } = awaitLeader({ environment: cluster.environment(), system, timer: cluster.timer });
+    const { nemesis } = awaitLeader({
+      environment: cluster.environment(),
+      system,
+      timer: cluster.timer,
+      leaderEvidence: {},
+    });
     expect(await nemesis.invoke({ f: 'await-leader' }, never)).toMatchObject({
       status: 'skipped',
       reason: 'all nodes are serving, and the leader is not one of them',
@@ -88,7 +99,12 @@ describe('waiting for a leader', () => {
     const cluster = new FakeCluster(3);
     const system = cluster.system();
     delete system.leaders;
-    const { nemesis } = awaitLeader({ environment: cluster.environment(), system, timer: cluster.timer });
+    const { nemesis } = awaitLeader({
+      environment: cluster.environment(),
+      system,
+      timer: cluster.timer,
+      leaderEvidence: {},
+    });
     expect(await nemesis.invoke({ f: 'await-leader' }, never)).toMatchObject({
       status: 'skipped',
       reason: 'fake cannot report its leader',

@@ -4,10 +4,11 @@ import type { LeaderClaim } from '../core/system.ts';
 import { rolesOf } from '../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../core/time/clock.ts';
 import type { NamedNemesis } from './compose.ts';
-import { type FaultContext, failed, nodeNames, skipped } from './fault-context.ts';
+import { type FaultContext, nodeNames } from './fault-context.ts';
 import { findLeaders, type LeaderSources } from './leaders/find-leaders.ts';
 import { mayHaveLeader } from './leaders/may-have-leader.ts';
 import type { FaultOutcome } from './nemesis.ts';
+import { failed, skipped } from './outcomes.ts';
 import { onlyNodes } from './roles/role-context.ts';
 
 const POLL_MS = 200;
@@ -20,7 +21,7 @@ const SERVE_MS = 2_000;
  * `leaders` may have none at all, so it gets only one look.
  */
 export function awaitLeader(
-  context: Pick<FaultContext, 'environment' | 'system' | 'timer' | 'appends' | 'writes'>,
+  context: Pick<FaultContext, 'environment' | 'system' | 'timer' | 'leaderEvidence'>,
   limitMs = TIMEOUT_MS,
 ): NamedNemesis {
   const { environment, system: whole, timer } = context;

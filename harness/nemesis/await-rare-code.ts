@@ -2,8 +2,9 @@
 
 import type { NodeName } from '../core/environment.ts';
 import type { Random } from '../core/random.ts';
-import { type RareCode, rareCodeTarget } from '../core/rare-code.ts';
-import { elapsedMs, type Timer } from '../core/time/clock.ts';
+import { rareCodeTarget } from '../core/rare-code.ts';
+import { elapsedMs } from '../core/time/clock.ts';
+import type { FaultContext } from './fault-context.ts';
 import type { FaultTargets } from './fault-targets.ts';
 import { parseRoleTarget } from './roles/role-target.ts';
 import { chooseTargets, preferring, type Targets } from './targets.ts';
@@ -22,21 +23,15 @@ export function needsRareCode(faults: readonly string[], faultTargets: FaultTarg
   );
 }
 
-interface Context {
-  readonly rareCode?: RareCode;
-  readonly timer: Timer;
-  readonly intervalMs: number;
-}
-
 export async function awaitRareCode(
-  { rareCode, timer, intervalMs }: Context,
+  { simulator: { rareCode }, timer, pace }: FaultContext,
   nodes: readonly NodeName[],
   random: Random,
   isEligible: (node: NodeName) => boolean,
 ): Promise<Targets> {
   const startedAt = timer.now();
   const count = Math.floor(maxPlaces ** (random.next() ** 2));
-  const halfMs = Math.min(intervalMs, maxWaitMs) / 2;
+  const halfMs = Math.min(pace.intervalMs, maxWaitMs) / 2;
   const candidates = preferring(isEligible, nodes);
   // Where rare code is scarce, the next place will do.
   const caught =

@@ -2,8 +2,8 @@
 // order.
 
 import { type Timer, withTimeout } from '../core/time/clock.ts';
-import { failed, reasonOf, skipped } from './fault-context.ts';
 import type { FaultOutcome, Nemesis } from './nemesis.ts';
+import { failed, reasonOf, skipped } from './outcomes.ts';
 
 /** A fault, or a nemesis without a schedule. */
 export interface NamedNemesis {

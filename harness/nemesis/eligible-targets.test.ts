@@ -35,7 +35,6 @@ it('a skipped injection is redrawn', () => {
     heal: { f: 'heal' },
     stream: Stream.of(1),
     intervalMs: 1_000,
-    minimumFaultMs: 1_000,
   });
   const ops = simulate(generator, {
     maxOps: 200,

@@ -18,7 +18,6 @@ const plan = (seed: number, name = 'kill', intervalMs = 10_000): OpGenerator =>
     heal: { f: `un${name}` },
     stream: Stream.of(seed).fork(name),
     intervalMs,
-    minimumFaultMs: 2_000,
   });
 
 /** Each call of the nemesis takes this long. */
@@ -56,7 +55,7 @@ describe('the schedule of a fault', () => {
 
   it('has waits of a range, where one is given', () => {
     const options = { injections: [{ call: { f: 'kill' }, weight: 1 }], heal: { f: 'start' } };
-    const range = { intervalMs: 3_000, shortestWaitMs: 10, minimumFaultMs: 2_000 };
+    const range = { intervalMs: 3_000, shortestWaitMs: 10 };
     const plan = faultSchedule({ ...options, ...range, stream: Stream.of(1) });
     const times = invocations(simulate(plan, { maxOps: 400, reply: taking(0) })).map(
       ({ time }) => time / nanosPerMs,
@@ -108,20 +107,11 @@ describe('the schedule of a fault', () => {
     );
   });
 
-  it('no fault is shorter than the minimum, even if the interval is', () => {
-    const ops = simulate(plan(3, 'kill', 1_000), { maxOps: 20, reply: taking(0) });
-    const held = ops.flatMap((op, i) =>
-      op.f === 'unkill' && op.type === 'invoke' ? [(op.time - (ops[i - 1]?.time ?? 0)) / nanosPerMs] : [],
-    );
-    expect(held).toHaveLength(10);
-    expect(Math.min(...held)).toBe(2_000);
-  });
-
   it.each([
     [3_000, 2_000],
     [400, 400],
   ])('with an interval of %i ms a fault lasts at least %i ms', (intervalMs, minMs) => {
-    const context = { ...new FakeCluster(3).context(), intervalMs };
+    const context = new FakeCluster(3).context({ pace: { intervalMs } });
     const injections = [{ call: { f: 'kill' }, weight: 1, breaksQuorum: true }];
     const { generator } = scheduled(context, Stream.of(1), injections, { f: 'unkill' });
     const ops = simulate(generator, { maxOps: 40, reply: taking(0) });
@@ -166,7 +156,9 @@ describe('the schedule of a fault', () => {
 
 it('a fault in a run with more than four is active less often, but for as long', () => {
   const waits = (faultCount: number) => {
-    const context = new FakeCluster(3).context({ shortestWaitMs: 0, intervalMs: 3_000, faultCount });
+    const context = new FakeCluster(3).context({
+      pace: { shortestWaitMs: 0, intervalMs: 3_000, faultCount },
+    });
     const { generator } = scheduled(context, Stream.of(1), [{ call: { f: 'kill' }, weight: 1 }], {
       f: 'start',
     });

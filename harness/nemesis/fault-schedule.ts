@@ -10,7 +10,7 @@ import { type Context, exhausted, type Next, type OpGenerator, pending } from '.
 import { pickWeighted } from '../generator/parallel.ts';
 import { sequence } from '../generator/sources.ts';
 import { aimInjections } from './aim-injections.ts';
-import type { FaultContext } from './fault-context.ts';
+import type { FaultContext, Pace } from './fault-context.ts';
 import type { Fault } from './nemesis.ts';
 
 /** One way to inject a fault, with a relative weight. */
@@ -33,7 +33,7 @@ export function injectionsOn(
   return Object.entries(weights).map(([value, weight]) => ({ call: { f, value }, weight }));
 }
 
-export interface ScheduleOptions {
+export interface ScheduleOptions extends Partial<Pace> {
   /**
    * Every run starts with the first, so that even a short run gets the most productive one. Later ones are chosen by
    * weight.
@@ -44,18 +44,10 @@ export interface ScheduleOptions {
    * when the first injection is due, so it can rely on the traffic of the warm-up.
    */
   readonly firstRound?: () => readonly Injection[];
-  /** The user did not choose the interval, so a long first round may shorten it. */
-  readonly isIntervalDefault?: boolean;
   readonly heal: Call;
   readonly stream: Stream;
   /** The mean time from injection to heal, and from heal to the next injection. Each wait is 0.5 to 1.5 times this. */
   readonly intervalMs: number;
-  /** Default: the interval, but at most two seconds. */
-  readonly minimumFaultMs?: number;
-  /** If set, waits are drawn between this and `intervalMs` instead. */
-  readonly shortestWaitMs?: number;
-  /** The interval starts at `intervalMs`, and grows with the length of the run so far. */
-  readonly intervalGrows?: boolean;
   readonly firstFailover?: FaultContext['firstFailover'];
   /** The minimum for every wait but the first, whatever the interval is. */
   readonly minWaitMs?: number;
@@ -81,27 +73,18 @@ export function scheduled(
   heal: Call,
   { minWaitMs = 0, duringChanges = 'waits' }: Pick<ScheduleOptions, 'minWaitMs' | 'duringChanges'> = {},
 ): Pick<Fault, 'generator' | 'recovery'> {
-  const {
-    intervalMs,
-    intervalGrows,
-    shortestWaitMs,
-    minimumFaultMs,
-    isIntervalDefault,
-    faultCount = 1,
-  } = context;
+  const { pace, firstFailover } = context;
+  const { faultCount } = pace;
   const options = {
     ...aimInjections(context, defaults, stream.fork('roles')),
     heal,
     stream: stream.fork('schedule'),
-    intervalMs,
+    ...pace,
+    firstFailover,
     minWaitMs,
     duringChanges,
     strikeShare: 1 / Math.max(2, faultCount - 1),
     gapFactor: faultCount > maxDenseFaults ? faultCount / 2 : 1,
-    ...(minimumFaultMs !== undefined && { minimumFaultMs }),
-    ...(isIntervalDefault && { isIntervalDefault }),
-    ...(intervalGrows && { intervalGrows, firstFailover: context.firstFailover }),
-    ...(shortestWaitMs !== undefined && { shortestWaitMs }),
   };
   return { generator: faultSchedule(options), recovery: sequence([heal]) };
 }
@@ -285,14 +268,18 @@ function wait(options: ScheduleOptions, state: State, time: number): number {
 /** A default run has time for about four faults of a kind. The first round must fit into that, with time for retries. */
 const cyclesOfFirstRound = 1.5;
 
+/** Only the default interval is shortened for it. */
 function paceOf({ firstRound, isIntervalDefault }: ScheduleOptions, { left = [] }: State): number {
   if (left.length === 0 || firstRound === undefined || isIntervalDefault !== true) return 1;
   return Math.min(1, cyclesOfFirstRound / (firstRound().length - 1));
 }
 
+/** A fault should outlast an election and the clients' timeouts. */
+const minFaultMs = 2_000;
+
 function drawWait(options: ScheduleOptions, { count, isInjected, current }: State, time: number): number {
   const intervalMs = intervalAt(options, time);
-  const { stream, minimumFaultMs = Math.min(2_000, intervalMs), shortestWaitMs } = options;
+  const { stream, shortestWaitMs } = options;
   const draw = stream.fork(isInjected ? 'hold' : 'gap').draw(count);
   if (shortestWaitMs !== undefined) {
     // Most faults need to outlast an election, but the gaps between them can be short.
@@ -300,8 +287,9 @@ function drawWait(options: ScheduleOptions, { count, isInjected, current }: Stat
     return Math.round(shortestWaitMs + (intervalMs - shortestWaitMs) * share) * nanosPerMs;
   }
   if (!isInjected) return Math.round((count === 0 ? draw : draw + 0.5) * intervalMs) * nanosPerMs;
+  const minMs = Math.min(minFaultMs, intervalMs);
   const share = current?.breaksQuorum === true ? 0.5 : 1;
-  return Math.round(Math.max(minimumFaultMs, (draw + 0.5) * intervalMs * share)) * nanosPerMs;
+  return Math.round(Math.max(minMs, (draw + 0.5) * intervalMs * share)) * nanosPerMs;
 }
 
 const FOLLOWED_SHARE = 0.75;

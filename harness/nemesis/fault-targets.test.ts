@@ -38,7 +38,7 @@ describe('fault targets', () => {
   it('the last writer is the node that acknowledged the last write', async () => {
     const context = {
       ...new FakeCluster(5).context(),
-      writes: Object.assign(new WriteEvidence(), { lastWriter: 'n4' }),
+      leaderEvidence: { writes: Object.assign(new WriteEvidence(), { lastWriter: 'n4' }) },
     };
     const kill = makeFault('kill', { ...context, targets: ['last-writer'] });
     expect(await kill.nemesis.invoke({ f: 'kill', value: 'last-writer' }, never)).toMatchObject({
@@ -52,7 +52,7 @@ describe('fault targets', () => {
 
   it('rare-code is the running node that reaches rare code first, or else a random one', async () => {
     const awaitPlace = vi.fn(async () => ({ node: 'n4', place: 'takeSnapshot' }));
-    const context = { ...new FakeCluster(5).context(), rareCode: { watch() {}, awaitPlace } };
+    const context = { ...new FakeCluster(5).context(), simulator: { rareCode: { watch() {}, awaitPlace } } };
     const invoke = (name: string, f: string, value = 'rare-code') =>
       makeFault(name, context).nemesis.invoke({ f, value }, never);
     expect(await invoke('partition', 'start-partition')).toMatchObject({

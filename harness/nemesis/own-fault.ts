@@ -4,19 +4,11 @@ import type { Node, NodeName } from '../core/environment.ts';
 import type { SystemFault } from '../core/system.ts';
 import { elapsedMs } from '../core/time/clock.ts';
 import { anySystem, type FaultTraits } from '../facts/fault-traits.ts';
-import {
-  callKey,
-  chooseNodes,
-  type FaultContext,
-  type FaultType,
-  failed,
-  joinOutcomes,
-  type NodeOutcome,
-  reasonOf,
-  recordIntent,
-} from './fault-context.ts';
+import { chooseNodes } from './choose-nodes.ts';
+import { callKey, type FaultContext, type FaultType, recordIntent } from './fault-context.ts';
 import { injectionsOn, scheduled } from './fault-schedule.ts';
 import { type Fault, type FaultBand, type FaultOutcome, restoreOrder } from './nemesis.ts';
+import { failed, joinOutcomes, type NodeOutcome, reasonOf } from './outcomes.ts';
 import { parseTargets, type TargetSpec } from './targets.ts';
 
 const weights = { primaries: 4, one: 2, minority: 1 };

@@ -21,3 +21,9 @@ export interface RaftMessages {
   /** Which of these nodes lead now. Undefined if the messages cannot tell. */
   leadersAmong(nodes: readonly NodeName[]): readonly LeaderClaim[] | undefined;
 }
+
+/** For a run in which no fault can wait for a message. */
+export const noRaftMessages: Pick<RaftMessages, 'isLive' | 'follow'> = {
+  isLive: false,
+  follow: () => async () => undefined,
+};

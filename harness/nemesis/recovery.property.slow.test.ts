@@ -35,7 +35,7 @@ const call: fc.Arbitrary<Call> = fc
 const together = faultNames.filter((name) => name !== 'monotonic');
 
 function allFaults(cluster: FakeCluster, seed: number, cutClients = false) {
-  const context = cluster.context({ stream: Stream.of(seed), cutClients });
+  const context = cluster.context({ stream: Stream.of(seed), settings: { cutClients } });
   const faults = together.map((name) => makeFault(name, context));
   return { faults, nemesis: composeNemesis(faults, { timer: cluster.timer, timeoutMs: 30_000 }) };
 }

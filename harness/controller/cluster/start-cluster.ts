@@ -4,31 +4,21 @@ import type { Node } from '../../core/environment.ts';
 import { errorText } from '../../core/error-text.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { clientNodes } from '../../core/roles.ts';
-import type { RunTime } from '../../core/time/run-time.ts';
 import { pairsOf } from '../../facts/version-pair.ts';
 import { upgradedNodes } from '../../nemesis/process/upgrade.ts';
-import type { TestPlan } from '../state/test-plan.ts';
+import type { Cluster } from './cluster.ts';
 import { formationFailure } from './formation-failure.ts';
 import { describeErrors, RetriedErrors } from './retried-errors.ts';
 import { otherPortsClause, seeLog, withLogOf } from './start-errors.ts';
 
-interface Startup {
-  readonly nodes: readonly Node[];
-  readonly time: RunTime;
-  /** Aborts when the run ends. */
-  readonly ending: AbortSignal;
-  /** The nodes that are not ready yet. Each is removed when it is. */
-  readonly starting: Set<string>;
-  /** Gets the latest error of a node that is not ready yet, and undefined when it is. */
-  readonly onError: (node: string, text: string | undefined) => void;
-}
-
 /** Throws EnvironmentError with the node that failed and the end of its log. */
-export async function startCluster(
-  plan: TestPlan,
-  { nodes, time, ending, starting, onError }: Startup,
-): Promise<void> {
+export async function startCluster({ plan, environment, time, state, exits }: Cluster): Promise<void> {
   const { system } = plan;
+  const { nodes } = environment;
+  const { ending } = state;
+  const { starting } = exits;
+  const onError = (node: string, text: string | undefined): void => state.observer.startError?.(node, text);
+  using _ = plan.risksFirstStart ? undefined : environment.reuseFirstStart?.();
   const limit = AbortSignal.any([ending, time.timeout(plan.setUpMs)]);
   if (plan.settings !== undefined) system.settings?.choose(plan.settings);
   if (plan.workload.hasSingleValues) system.expectSingleValues?.();
@@ -82,4 +72,9 @@ export async function startCluster(
     }),
   );
   starting.clear();
+}
+
+/** With --durable-start, no fault can destroy what the nodes wrote before the first operation. */
+export async function syncFirstStart({ plan, environment }: Cluster): Promise<void> {
+  if (plan.summary.durableStart) await Promise.all(environment.nodes.map(async (node) => node.syncDisk?.()));
 }

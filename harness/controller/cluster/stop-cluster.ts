@@ -9,7 +9,17 @@ import type { RunningTest } from '../state/running-test.ts';
 const hangTimeoutMs = 30_000;
 const pollMs = 100;
 
+/** With --keep, it leaves them running instead. */
 export async function stopCluster(running: RunningTest): Promise<void> {
+  const { plan, environment, state } = running;
+  // A server that shuts down may wait for its clients.
+  plan.system.closeConnections?.();
+  const isKept = plan.keep && !state.isCutOff;
+  if (isKept) for (const line of (await environment.keep?.()) ?? []) state.observer.note?.(line);
+  else if (!plan.killAtEnd) await state.stage('system down', () => stopNodes(running));
+}
+
+async function stopNodes(running: RunningTest): Promise<void> {
   const { plan, environment, state } = running;
   const late: Node[] = [];
   await Promise.all(

@@ -3,36 +3,27 @@
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { Clock } from '../../core/time/clock.ts';
-import type { RunTime } from '../../core/time/run-time.ts';
 import type { NodeLifecycle } from '../cluster/node-lifecycle.ts';
-import type { RaftWatch } from '../observers/raft/raft-watch.ts';
-import type { StatusSampler } from '../observers/sample-status.ts';
-import type { RunState } from '../state/run-state.ts';
-import type { TestPlan } from '../state/test-plan.ts';
+import type { Observers } from '../observers/observers.ts';
+import type { RunningTest } from '../state/running-test.ts';
 import { awaitFollowers, type SeenPositions } from './await-followers.ts';
 import { positionsInMessages, positionsInStatus } from './positions.ts';
 import { findRetryLoop, isCutOffByLoop } from './retry-loops.ts';
 import { lastSignOfLag } from './signs-of-lag.ts';
 
-interface Run {
-  readonly plan: TestPlan;
-  readonly time: RunTime;
-  readonly state: RunState;
-  readonly raft: RaftWatch;
-}
-
-interface Observers {
+interface Operations {
   /** The clock of the history. */
   readonly clock: Clock;
-  readonly sampler: StatusSampler | undefined;
   readonly extraMs: () => number;
   readonly lifecycle: Pick<NodeLifecycle, 'isGone'>;
 }
 
 export async function recordFollowers(
-  { plan, time, state, raft }: Run,
-  { clock, sampler, extraMs, lifecycle }: Observers,
+  { plan, time, state }: RunningTest,
+  { raft, status }: Observers,
+  { clock, extraMs, lifecycle }: Operations,
 ): Promise<void> {
+  const sampler = status.sampler();
   const { declaresRaft, environment } = plan.summary;
   if (sampler === undefined && declaresRaft !== true) return;
   const { timeline, nodeReturns = [] } = state.judgedSoFar();

@@ -12,7 +12,7 @@ import type * as api from '../../api/run.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming } from '../../api/run.ts';
 import type { Environment, MessageCount } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { EnvironmentError, ImpossibleFaultError } from '../../core/errors.ts';
+import { EnvironmentError, ImpossibleFaultError, UsageError } from '../../core/errors.ts';
 import { writeErrorText } from '../../core/full-disk.ts';
 import { awaiting } from '../../core/process/exit-guard.ts';
 import { errorLine } from '../../core/process/process-log.ts';
@@ -21,7 +21,10 @@ import { nanosPerMs } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
 import { adds } from '../../facts/additions.ts';
 import type { Assertion } from '../../facts/assertions.ts';
+import type { LeaderLine } from '../../facts/leader-claims.ts';
 import type { BrokenCheck, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
+import type { StatusLine } from '../../facts/status-lines.ts';
+import { saveComposeRecord } from '../../run-directory/compose-record.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { provenance } from '../../run-directory/provenance.ts';
 import { raftEvidenceOf } from '../../run-directory/raft/raft-evidence.ts';
@@ -53,26 +56,36 @@ export type KeeperMaker<Keeper extends RunKeeper = RunKeeper> = (
   onWriteError: (error: EnvironmentError) => void,
 ) => Keeper;
 
+type Facts = { -readonly [Fact in Exclude<keyof RecordedFacts, 'exits'>]?: RecordedFacts[Fact] };
+
+/** What run.json holds besides the plan and the exits. Each is absent where the system or the environment does not provide it. */
+export interface Observations extends Facts {
+  messageCounts?: readonly MessageCount[];
+  heldAtEnd?: readonly string[];
+  assertions?: readonly Assertion[];
+  commandWords?: readonly string[];
+  raftFindings?: RaftFindings;
+}
+
+/** Each has a file of its own. */
+export interface Recordings {
+  readonly leaderLines?: readonly LeaderLine[];
+  readonly statusLines?: readonly StatusLine[] | undefined;
+  readonly raftRecording?: RaftRecording | undefined;
+}
+
 export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly directory: Keeper;
   readonly problems: HarnessProblem[] = [];
-  /** Observations besides the history, for run.json. Each is absent where the system or the environment does not provide it. */
-  readonly seen: { -readonly [Fact in Exclude<keyof RecordedFacts, 'exits'>]?: RecordedFacts[Fact] } & {
-    messageCounts?: readonly MessageCount[];
-    heldAtEnd?: readonly string[];
-    assertions?: readonly Assertion[];
-    commandWords?: readonly string[];
-    raftFindings?: RaftFindings;
-  } = {};
+  readonly seen: Observations = {};
+  readonly recordings: Recordings = {};
   readonly exits: RecordedExit[] = [];
-  /** It has a file of its own. */
-  raftRecording: RaftRecording | undefined;
   readonly observer: RunObserver;
   /** Aborted by the user. */
   readonly signal: AbortSignal;
   /** Aborted by the user, the loss of the environment, a problem, a violation with --fail-fast, or a crash with --stop-on-crash: operations end. */
   readonly ending: AbortSignal;
-  readonly onEnvironment: (environment: Environment) => void;
+  readonly #onEnvironment: (environment: Environment) => void;
   currentStage = 'start';
   lastOpTime: number | undefined;
   /** The first stage that threw. */
@@ -105,7 +118,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#now = plan.environment.epochMs === undefined ? () => performance.now() : () => 0;
     this.observer = observer;
     this.signal = signal;
-    this.onEnvironment = onEnvironment ?? (() => {});
+    this.#onEnvironment = onEnvironment ?? (() => {});
     const canLookAgain = adds(plan.summary, 'last-look') && plan.script === undefined;
     this.failFast = plan.failFast === true ? failFast(plan.liveChecker, note, canLookAgain) : undefined;
     this.#uncaught = uncaught;
@@ -132,6 +145,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   async open(): Promise<void> {
     if (this.directory.path !== undefined) {
       this.observer.folder?.(this.directory.path);
+      saveComposeRecord(this.directory.path, this.#plan.system.compose);
       // A new commit must not change a simulated run.
       if (this.#plan.environment.simulatesController !== true) this.#versions = await provenance();
     }
@@ -153,8 +167,10 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     return this.#history.build();
   }
 
-  /** From now on stages are timed by the environment's virtual time, if it has one. */
-  timeBy(time: RunTime): void {
+  /** From now on, stages are timed by the environment's virtual time, if it has one. */
+  adopt(environment: Environment, time: RunTime): void {
+    this.#onEnvironment(environment);
+    this.addVersions(environment.versions ?? {});
     if (this.#plan.environment.epochMs !== undefined) this.#now = () => time.now() / nanosPerMs;
   }
 
@@ -204,6 +220,17 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     if (stage !== 'system up' && stage !== 'environment up') this.observer.note?.(`${stage}: ${message}`);
   }
 
+  /** Records the error that has ended the run. Throws it instead if it is the user's. */
+  fail(error: unknown): void {
+    // Some errors in a plan surface only when the interpreter asks it for operations, which reports them as a cause.
+    for (const each of [error, error instanceof Error ? error.cause : undefined])
+      if (each instanceof UsageError) throw each;
+    const stage = error instanceof ImpossibleFaultError ? 'faults' : (this.failedStage ?? this.currentStage);
+    // Being interrupted during startup does not count as a failure to start.
+    const isStarting = this.failedStage === 'environment up' || this.failedStage === 'system up';
+    if (!(this.isCutOff || this.#crash.signal.aborted) || !isStarting) this.problem(stage, error);
+  }
+
   /** Ends operations because of a failure of the environment; the recorded part is checked. */
   endFor(error: EnvironmentError): void {
     if (this.isAborted) return;
@@ -235,7 +262,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   }
 
   /** It has no exits if the environment was lost. Those are listed as problems. */
-  get facts(): RecordedFacts & RunState['seen'] {
+  get facts(): RecordedFacts & Observations {
     const exits = this.#lost === undefined ? this.exits.filter((exit) => !this.#isStoppedWithJob(exit)) : [];
     return { ...this.seen, exits };
   }
@@ -270,11 +297,6 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
 
   get isAborted(): boolean {
     return this.#loss.signal.aborted;
-  }
-
-  /** Stopped by a crash, with --stop-on-crash. */
-  get isStoppedByCrash(): boolean {
-    return this.#crash.signal.aborted;
   }
 
   /** Stopped by the user or by the loss of its environment: the cluster is not kept. */
@@ -348,7 +370,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...ended,
       ...(messageCounts && { messageCounts }),
       ...(heldAtEnd && { heldAtEnd }),
-      ...raftEvidenceOf(this.seen.raftFindings, this.raftRecording),
+      ...raftEvidenceOf(this.seen.raftFindings, this.recordings.raftRecording),
       ...this.#dates,
       versions: this.#versions,
     };

@@ -3,13 +3,11 @@
 import type { Json } from '../../../checkers/json.ts';
 import type { Environment, NodeName } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
-import { Stream } from '../../core/random.ts';
 import type { System } from '../../core/system.ts';
 import { systemDefaults } from '../../core/system-defaults.ts';
 import { realTime } from '../../core/time/run-time.ts';
+import { basicContext } from '../../nemesis/fault-context.ts';
 import type { FaultOutcome } from '../../nemesis/nemesis.ts';
-import { linkRules } from '../../nemesis/network/link-rules.ts';
-import { nodeStates } from '../../nemesis/process/node-states.ts';
 import { makeFault, needsOfRunning, whyExcluded } from '../../nemesis/registry.ts';
 import { attachedSystem } from './attached-system.ts';
 
@@ -49,15 +47,7 @@ export async function injectFault({
     if (reason !== undefined) throw new EnvironmentError(`${name} is not possible here: ${reason}`);
   }
   const nodes = environment.nodes.map((node) => node.name);
-  const { nemesis, band } = makeFault(name, {
-    environment,
-    system: attachedSystem(anySystem),
-    nodeStates: nodeStates(nodes),
-    linkRules: linkRules(),
-    stream: Stream.of(0),
-    intervalMs: 1,
-    timer: realTime,
-  });
+  const { nemesis, band } = makeFault(name, basicContext(environment, attachedSystem(anySystem), realTime));
   const others = nodes.filter((node) => !targets.includes(node));
   const values: Readonly<Record<string, Json>> = {
     partition: [targets, others],

@@ -2,12 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../checkers/json.ts';
 import type { Administration } from '../../core/system.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
-import type { FaultContext } from '../fault-context.ts';
 import { makeFault } from '../registry.ts';
-import { FakeCluster, never } from '../testdata/fake-cluster.ts';
+import { type ContextOverrides, FakeCluster, never } from '../testdata/fake-cluster.ts';
 
 /** Three nodes that elect n2 after a few polls. */
-function electing(changes: Partial<Administration> = {}, contextChanges: Partial<FaultContext> = {}) {
+function electing(changes: Partial<Administration> = {}, contextChanges: ContextOverrides = {}) {
   const cluster = new FakeCluster(3);
   cluster.claims = [[], [], [], [{ node: 'n2', term: 2 }]];
   let voters = ['n1', 'n2', 'n3'];
@@ -47,7 +46,7 @@ describe('an administrative call', () => {
   });
 
   it('does not wait in a stored run, or while it keeps a majority from being restarted', async () => {
-    const stored = electing({}, { replaysStoredRuns: true });
+    const stored = electing({}, { settings: { replaysStoredRuns: true } });
     expect(await stored.call('transfer', 'transfer-leader', 'one')).toMatchObject(noLeader);
     const { call } = electing();
     await call('kill', 'kill', ['n1', 'n3']);

@@ -2,7 +2,8 @@
 
 import type { NodeName } from '../../core/environment.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
-import { type FaultContext, runningLeaders, runningMembers } from '../fault-context.ts';
+import { runningLeaders, runningMembers } from '../choose-nodes.ts';
+import type { FaultContext } from '../fault-context.ts';
 
 export const maxElectionWaitMs = 10_000;
 const pollMs = 200;
@@ -16,8 +17,8 @@ export async function awaitElection(
   signal: AbortSignal,
   release?: () => void,
 ): Promise<readonly NodeName[]> {
-  const { timer, environment, system, replaysStoredRuns } = context;
-  const mayWait = system.leaders !== undefined && !system.leaderless && replaysStoredRuns === undefined;
+  const { timer, environment, system, settings } = context;
+  const mayWait = system.leaders !== undefined && !system.leaderless && !settings.replaysStoredRuns;
   const startedAt = timer.now();
   for (;;) {
     const leaders = await runningLeaders(context, signal);

@@ -6,8 +6,8 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { exhausted, type OpGenerator, pending, wrapper } from '../../generator/generator.ts';
 import { sequence } from '../../generator/sources.ts';
-import { failed, reasonOf, skipped } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { failed, reasonOf, skipped } from '../outcomes.ts';
 
 const pollNanos = 50 * nanosPerMs;
 

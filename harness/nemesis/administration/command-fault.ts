@@ -6,24 +6,17 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import type { Random } from '../../core/random.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
 import { sequence } from '../../generator/sources.ts';
-import {
-  callKey,
-  type Details,
-  type FaultContext,
-  type FaultType,
-  reasonOf,
-  recordIntent,
-  skipped,
-} from '../fault-context.ts';
+import { callKey, type FaultContext, type FaultType, recordIntent } from '../fault-context.ts';
 import { type Injection, scheduled } from '../fault-schedule.ts';
 import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { type Details, reasonOf, skipped } from '../outcomes.ts';
 import { BackgroundCalls } from './background-call.ts';
 
 const COMMAND_TIMEOUT_MS = 10_000;
 
 /** The reason of a command without an answer. */
-export function timedOut({ replaysStoredRuns }: FaultContext): string {
-  return replaysStoredRuns ? 'timed out' : 'timed out, and may have taken effect';
+export function timedOut({ settings }: FaultContext): string {
+  return settings.replaysStoredRuns ? 'timed out' : 'timed out, and may have taken effect';
 }
 
 export interface AdminCommands {
@@ -81,7 +74,7 @@ export function commandFault(
             return commands?.restore?.() ?? skipped('there is nothing to undo');
           },
         },
-        generator: background.split(schedule.generator, (context.faultCount ?? 1) > 1 ? inBackground : []),
+        generator: background.split(schedule.generator, context.pace.faultCount > 1 ? inBackground : []),
         finish: background.finish,
         recovery: recovery === undefined ? schedule.recovery : sequence([recovery]),
       };

@@ -3,8 +3,10 @@
 
 import { roleTraitsOf } from '../../core/system-roles.ts';
 import { commandTraits } from '../../facts/fault-traits.ts';
-import { type Details, type FaultContext, type FaultType, runningNodes, skipped } from '../fault-context.ts';
+import { runningNodes } from '../choose-nodes.ts';
+import type { FaultContext, FaultType } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { type Details, skipped } from '../outcomes.ts';
 import { commandFault, runAdminCommand } from './command-fault.ts';
 
 const traits = {

@@ -10,20 +10,10 @@ import type { Snapshots } from '../../core/system.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
 import { commandTraits } from '../../facts/fault-traits.ts';
-import {
-  type Details,
-  type FaultContext,
-  type FaultType,
-  failed,
-  nodeNames,
-  reasonOf,
-  recordIntent,
-  runningLeaders,
-  runningMembers,
-  runningNodes,
-  skipped,
-} from '../fault-context.ts';
+import { runningLeaders, runningMembers, runningNodes } from '../choose-nodes.ts';
+import { type FaultContext, type FaultType, nodeNames, recordIntent } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { type Details, failed, reasonOf, skipped } from '../outcomes.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
 import { startProcess } from '../process/start-process.ts';
 import { chooseTargets, parseTargets, type TargetSpec } from '../targets.ts';
@@ -161,7 +151,7 @@ class SnapshotCommands implements AdminCommands {
     const errors = Object.entries(taken).flatMap(([name, seen]) =>
       typeof seen === 'string' ? `${name}: ${seen}` : [],
     );
-    const isExplained = errors.length > 0 && this.#context.replaysStoredRuns === undefined;
+    const isExplained = errors.length > 0 && !this.#context.settings.replaysStoredRuns;
     return skipped(isExplained ? errors.join('; ') : 'no node took a newer snapshot', evidence);
   }
 

@@ -4,7 +4,9 @@
 import { mentionsTimeout } from '../../../checkers/history/error-meanings.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
 import { commandTraits } from '../../facts/fault-traits.ts';
-import { type FaultType, runningLeaders, runningMembers, skipped } from '../fault-context.ts';
+import { runningLeaders, runningMembers } from '../choose-nodes.ts';
+import type { FaultType } from '../fault-context.ts';
+import { skipped } from '../outcomes.ts';
 import { parseTargets } from '../targets.ts';
 import { awaitElection, maxElectionWaitMs } from './await-election.ts';
 import { commandFault, runAdminCommand } from './command-fault.ts';
@@ -50,7 +52,7 @@ export const transfer: FaultType = commandFault(
           const outcome = await runAdminCommand(context, f, evidence, signal, command);
           // The store's own timeout leaves the outcome as open as Faultline's.
           const hasTimedOut = outcome.status === 'skipped' && mentionsTimeout({ code: outcome.reason ?? '' });
-          if (!hasTimedOut || signal.aborted || context.replaysStoredRuns === true) return outcome;
+          if (!hasTimedOut || signal.aborted || context.settings.replaysStoredRuns) return outcome;
           const leaders = await runningLeaders(context, signal);
           // Unless another fault has stopped the leader, it has stepped down since the call.
           const hasEffect = !leaders.includes(leader) && context.nodeStates.state(leader) === 'running';

@@ -4,21 +4,11 @@
 import type { Node, NodeName } from '../../core/environment.ts';
 import type { Random, Stream } from '../../core/random.ts';
 import { elapsedMs, nanosPerMs } from '../../core/time/clock.ts';
-import {
-  callKey,
-  chooseNodes,
-  type Details,
-  type FaultContext,
-  type FaultType,
-  failed,
-  joinOutcomes,
-  type NodeOutcome,
-  reasonOf,
-  reasonsOf,
-  recordIntent,
-} from '../fault-context.ts';
+import { chooseNodes } from '../choose-nodes.ts';
+import { callKey, type FaultContext, type FaultType, recordIntent } from '../fault-context.ts';
 import { type Injection, scheduled } from '../fault-schedule.ts';
 import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { type Details, failed, joinOutcomes, type NodeOutcome, reasonOf, reasonsOf } from '../outcomes.ts';
 import { requireCapability } from '../require-capability.ts';
 import { type ClockCall, drawBump, drawRate, drawStrobe, parseClockCall } from './clock-amounts.ts';
 import { type ClockReading, readClock } from './clock-reading.ts';
@@ -196,7 +186,7 @@ class NodeClocks {
     // The expected time between the jumps would be unknown.
     if (this.#rateOf(node.name) !== 1)
       return { status: 'skipped', reason: 'its clock is running at the wrong rate' };
-    const amounts = call.strobe ?? drawStrobe(random, this.#context.intervalMs);
+    const amounts = call.strobe ?? drawStrobe(random, this.#context.pace.intervalMs);
     const before = await readClock(this.#context, node, signal);
     this.#markChanged(node.name);
     const seen = await observeStrobe(this.#context, node, amounts, random, signal, {

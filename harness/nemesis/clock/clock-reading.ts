@@ -32,7 +32,7 @@ export async function readClock(
 }
 
 async function readFromProcess(
-  { hostClockMs = Date.now, nodeStates, system, timer }: FaultContext,
+  { hostClockMs, nodeStates, system, timer }: FaultContext,
   node: Node,
   signal: AbortSignal,
 ): Promise<ClockReading | undefined> {

@@ -2,7 +2,8 @@
 
 import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
-import type { FaultContext, NodeOutcome } from '../fault-context.ts';
+import type { FaultContext } from '../fault-context.ts';
+import type { NodeOutcome } from '../outcomes.ts';
 import { requireCapability } from '../require-capability.ts';
 import type { Strobe } from './clock-amounts.ts';
 import { type ClockReading, readClock } from './clock-reading.ts';

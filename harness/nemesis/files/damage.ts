@@ -2,7 +2,7 @@
 
 import type { DataFile, NodeFiles } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
-import type { Details } from '../fault-context.ts';
+import type { Details } from '../outcomes.ts';
 
 const shownBytes = 16;
 const blockBytes = 4096;

@@ -5,7 +5,8 @@ import type { Node } from '../../core/environment.ts';
 import { isOutputFile } from '../../core/output-files.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { arrivalsFile } from '../../facts/node-logs.ts';
-import type { Details, FaultContext } from '../fault-context.ts';
+import type { FaultContext } from '../fault-context.ts';
+import type { Details } from '../outcomes.ts';
 
 /** Files that never hold a store's data. */
 const notData = [

@@ -11,7 +11,8 @@ import { systemOfNode } from '../../core/system-roles.ts';
 import { collectAssertions, type IsExcused } from '../../facts/assertions.ts';
 import { diskFaults } from '../../facts/disk-faults.ts';
 import { type LogMark, matchingLines, tailOfLog } from '../../facts/node-logs.ts';
-import type { Details, FaultContext } from '../fault-context.ts';
+import type { FaultContext } from '../fault-context.ts';
+import type { Details } from '../outcomes.ts';
 
 const damagingCalls = [
   { from: ['corrupt'], to: ['mend'] },

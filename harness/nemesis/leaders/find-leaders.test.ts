@@ -56,7 +56,7 @@ describe('the best evidence decides', () => {
       {
         system,
         timer: realTime,
-        writes: evidenceOf(writes),
+        leaderEvidence: { writes: evidenceOf(writes) },
         environment: { nodes, likelyLeaders: async () => centers },
       },
       asked,
@@ -72,9 +72,17 @@ describe('the best evidence decides', () => {
   });
 
   it('then the appends, also between two leaders', async () => {
-    const sources = { system: {}, timer: realTime, writes: evidenceOf('n1! n2'), environment: { nodes } };
+    const sources = {
+      system: {},
+      timer: realTime,
+      leaderEvidence: { writes: evidenceOf('n1! n2') },
+      environment: { nodes },
+    };
     for (const claims of [[{ node: 'n3', term: 7 }], []]) {
-      const withAppends = { ...sources, appends: { leadersAmong: () => claims } };
+      const withAppends = {
+        ...sources,
+        leaderEvidence: { ...sources.leaderEvidence, appends: { leadersAmong: () => claims } },
+      };
       expect(await findLeaders(withAppends, nodes)).toEqual({ claims, basis: 'appends' });
       const claimed = await findLeaders({ ...withAppends, system: { status: status('n1') } }, nodes);
       expect(claimed.basis).toBe('claim');

@@ -18,13 +18,20 @@ export interface Leaders {
   readonly basis?: LeaderBasis | 'appends';
 }
 
+/** What a running test shows about its leader, besides the adapter's own word. */
+export interface LeaderEvidence {
+  /** Which nodes send Raft's appends. */
+  readonly appends?: Pick<RaftMessages, 'leadersAmong'>;
+  /** Which nodes acknowledge writes, and which refuse them. */
+  readonly writes?: WriteEvidence;
+}
+
 /** The system and the environment of one role. */
 export interface LeaderSources {
   readonly system: Pick<System, 'leaders' | 'status' | 'leaderless'>;
   readonly environment: Pick<Environment, 'nodes' | 'likelyLeaders'>;
   readonly timer: Timer;
-  readonly appends?: Pick<RaftMessages, 'leadersAmong'>;
-  readonly writes?: WriteEvidence;
+  readonly leaderEvidence: LeaderEvidence;
 }
 
 /** The leaders among `asked`. Never rejects. */
@@ -33,7 +40,8 @@ export async function findLeaders(
   asked: readonly Node[],
   signal?: AbortSignal,
 ): Promise<Leaders> {
-  const { system, environment, appends, writes } = sources;
+  const { system, environment } = sources;
+  const { appends, writes } = sources.leaderEvidence;
   if (system.leaderless) return { claims: [], basis: 'claim' };
   const claims = await claimsOf(sources, asked, signal);
   // A `status` may have no role, or its own word for the leader.

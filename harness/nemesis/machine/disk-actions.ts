@@ -4,10 +4,11 @@ import { defined } from '../../core/defined.ts';
 import type { Node } from '../../core/environment.ts';
 import { type DiskFaultName, diskFaults } from '../../facts/disk-faults.ts';
 import { slownessMs } from '../../facts/storm-conditions.ts';
-import { type FaultType, reasonOf } from '../fault-context.ts';
+import type { FaultType } from '../fault-context.ts';
 import { checkReach } from '../files/fault-reach.ts';
 import { markAssertions, markFirstError, markLogs } from '../files/log-marks.ts';
 import { restoreOrder } from '../nemesis.ts';
+import { reasonOf } from '../outcomes.ts';
 import { Postponed } from '../process/await-replication.ts';
 import { type NodeCall, nodeFault } from '../process/node-fault.ts';
 import { killIfAlive, restartIfDead } from '../process/start-process.ts';
@@ -29,7 +30,7 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
     inject: {
       require: requireUsedDisk,
       act(node, { storm }, _signal, random) {
-        const maxSyncMs = storm?.conditions
+        const maxSyncMs = storm.conditions
           ? slownessMs(storm.conditions, 'disk', random.next())
           : drawMs(random, 50, 2000);
         return inject(node, { kind: 'slow-disk', maxSyncMs });
@@ -92,9 +93,9 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
         await killIfAlive(node);
         const healed = await heal(node, 'disk-error');
         // A longer wait would hold back the heals of other faults.
-        const isOnlyFault = context.activeFaults?.().every((fault) => fault === 'disk-error') === true;
-        const wait = isOnlyFault && healed.affectedCalls > 0 && { readyTimeoutMs: LOG_CHECK_MS };
-        const started = await restartIfDead(node, { ...context, ...wait }, signal);
+        const isOnlyFault = context.run.activeFaults().every((fault) => fault === 'disk-error');
+        const timeoutMs = isOnlyFault && healed.affectedCalls > 0 ? LOG_CHECK_MS : undefined;
+        const started = await restartIfDead(node, context, signal, timeoutMs);
         // A failed sync can leave a hole in a log, and refusing to start on it is correct.
         if ((await node.state()) === 'dead') context.nodeStates.set(node.name, 'damaged', true);
         return {

@@ -34,7 +34,7 @@ it.each([
 ])('with %j active, a node has %i ms to refuse to start', async (active, ms) => {
   const cluster = new FakeCluster(3);
   cluster.ready.clear();
-  const { nemesis } = makeFault('disk-error', cluster.context({ activeFaults: () => active }));
+  const { nemesis } = makeFault('disk-error', cluster.context({ run: { activeFaults: () => active } }));
   await nemesis.invoke({ f: 'break-disk', value: ['n2'] }, never);
   expect(await nemesis.invoke({ f: 'fix-disk' }, never)).toMatchObject({
     evidence: { nodes: { n2: { ready: false, ms } } },

@@ -4,8 +4,8 @@ import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
 import type { SyscallFault } from '../../core/syscall-faults.ts';
 import { anySystem } from '../../facts/fault-traits.ts';
-import type { Details } from '../fault-context.ts';
 import { restoreOrder } from '../nemesis.ts';
+import type { Details } from '../outcomes.ts';
 import { nodeFault } from '../process/node-fault.ts';
 import { requireCapability } from '../require-capability.ts';
 
@@ -45,9 +45,9 @@ export const slowThread = nodeFault({
   weights: { all: 4, primaries: 1, one: 1 },
   inject: {
     action: 'slow-down-thread',
-    act(node, { faultCount = 1 }, _signal, random) {
+    act(node, { pace }, _signal, random) {
       // Without other faults, rare code may never run.
-      if (faultCount > 1 && random.next() < onlyRareCodeShare)
+      if (pace.faultCount > 1 && random.next() < onlyRareCodeShare)
         return inject(node, { kind: 'slow-thread', delayMs: drawMs(random, 5, 1500) });
       const activity = random.pick(['thread', 'connection'] as const);
       return inject(node, { kind: 'slow-thread', activity, delayMs: drawMs(random, 20, 1500) });

@@ -2,7 +2,7 @@
 // confirmed.
 
 import type { Json } from '../../../checkers/json.ts';
-import type { Details } from '../fault-context.ts';
+import type { Details } from '../outcomes.ts';
 
 /** Environments round a share to whole microseconds of a period. */
 const SHARE_TOLERANCE = 0.1;

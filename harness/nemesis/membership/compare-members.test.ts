@@ -3,14 +3,14 @@ import { budget } from '../../../checkers/checker.ts';
 import { History } from '../../../checkers/history/history.ts';
 import type { Membership } from '../../core/system.ts';
 import { invariantChecker } from '../../verdict/status/invariant-checker.ts';
-import type { Details, FaultContext } from '../fault-context.ts';
+import type { Details } from '../outcomes.ts';
 import { makeFault } from '../registry.ts';
-import { FakeCluster, never } from '../testdata/fake-cluster.ts';
+import { type ContextOverrides, FakeCluster, never } from '../testdata/fake-cluster.ts';
 
 const all = ['n1', 'n2', 'n3'];
 
 /** `seen` has the lists of the nodes that differ from the others. */
-function comparedCluster(overrides: Partial<FaultContext> = {}) {
+function comparedCluster(overrides: ContextOverrides = {}) {
   const cluster = new FakeCluster(3);
   const seen: Record<string, () => string[]> = {};
   const administration: Membership = {
@@ -20,7 +20,7 @@ function comparedCluster(overrides: Partial<FaultContext> = {}) {
     async join() {},
   };
   const system = { ...cluster.system(), administration };
-  const context = cluster.context({ recoveryTimeoutMs: 20_000, ...overrides, system });
+  const context = cluster.context({ settings: { recoveryTimeoutMs: 20_000 }, ...overrides, system });
   const { nemesis } = makeFault('membership', context);
   const compare = async () => (await nemesis.invoke({ f: 'grow' }, never)).evidence;
   return { cluster, context, seen, compare };
@@ -74,7 +74,7 @@ it.each([
   ['my-fault', {}],
   ['transfer', { disagreement: expect.anything() }],
 ])('while the fault %s is active, records %o', async (fault, expected) => {
-  const { seen, compare } = comparedCluster({ activeFaults: () => [fault] });
+  const { seen, compare } = comparedCluster({ run: { activeFaults: () => [fault] } });
   await compare();
   seen['n3'] = () => [];
   expect(await compare()).toEqual(expected);

@@ -3,7 +3,9 @@
 
 import type { Node } from '../../core/environment.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
-import { type Details, type FaultContext, nodeNames, runningNodes } from '../fault-context.ts';
+import { runningNodes } from '../choose-nodes.ts';
+import { type FaultContext, nodeNames } from '../fault-context.ts';
+import type { Details } from '../outcomes.ts';
 import { areAgreed, type MemberLists } from './member-lists.ts';
 import type { Roster } from './roster.ts';
 
@@ -14,8 +16,8 @@ const pollMs = { min: 20, max: 1_000 };
 const harmlessFaults = ['membership', 'snapshot', 'transfer'];
 
 /** Nodes have as long to agree as the cluster has to recover. */
-export function agreementTimeoutMs({ recoveryTimeoutMs = defaultTimeoutMs }: FaultContext): number {
-  return recoveryTimeoutMs;
+export function agreementTimeoutMs({ settings }: FaultContext): number {
+  return settings.recoveryTimeoutMs ?? defaultTimeoutMs;
 }
 
 export class MemberComparison {
@@ -31,9 +33,9 @@ export class MemberComparison {
   async compare(signal: AbortSignal): Promise<Details> {
     const { context, administration, removed } = this.#roster;
     const { timer, environment } = context;
-    if (administration.membersSeenBy === undefined || context.comparesMembers === false) return {};
+    if (administration.membersSeenBy === undefined || !context.settings.comparesMembers) return {};
     if (this.#state === 'disagreed') return {};
-    const isUndisturbed = (context.activeFaults?.() ?? []).every((fault) => harmlessFaults.includes(fault));
+    const isUndisturbed = context.run.activeFaults().every((fault) => harmlessFaults.includes(fault));
     const mayWait = (): boolean => this.#state === 'agreed' && isUndisturbed && this.#areNodesHealthy();
     if (this.#state === 'agreed' && !mayWait()) return {};
     const certain = nodeNames(environment).filter((name) => !removed.has(name));

@@ -4,11 +4,13 @@ import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
-import { type FaultContext, nodeNames, runningLeaders, runningNodes, skipped } from '../fault-context.ts';
+import { runningLeaders, runningNodes } from '../choose-nodes.ts';
+import { type FaultContext, nodeNames } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { changeNet } from '../network/change-net.ts';
 import { cutLinks } from '../network/cut-links.ts';
 import { components } from '../network/grudges.ts';
+import { skipped } from '../outcomes.ts';
 import { electionMs } from './roster.ts';
 
 /** A request that lasted longer could reach the next leader, which would commit it. */

@@ -10,8 +10,9 @@
 import type { Node } from '../../core/environment.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { noneRemoved } from '../../facts/membership-calls.ts';
-import { failed, reasonOf, runningLeaders, skipped } from '../fault-context.ts';
+import { runningLeaders } from '../choose-nodes.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { failed, reasonOf, skipped } from '../outcomes.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
 import { startProcess } from '../process/start-process.ts';
 import { allFinished, awaitsCalm, type Roster } from './roster.ts';

@@ -9,9 +9,10 @@ import { commandTraits } from '../../facts/fault-traits.ts';
 import { membershipCalls } from '../../facts/membership-calls.ts';
 import { awaitElection, maxElectionWaitMs } from '../administration/await-election.ts';
 import { type AdminCommands, commandFault } from '../administration/command-fault.ts';
-import { type FaultContext, type FaultType, failed, skipped } from '../fault-context.ts';
+import type { FaultContext, FaultType } from '../fault-context.ts';
 import type { Injection } from '../fault-schedule.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { failed, skipped } from '../outcomes.ts';
 import { agreementTimeoutMs, MemberComparison } from './compare-members.ts';
 import { LeaderCutOff } from './cut-off-leader.ts';
 import { grow } from './grow.ts';
@@ -115,7 +116,7 @@ class MembershipCommands implements AdminCommands {
     const healed = await this.#cutOff.heal();
     if (healed.status === 'failed') return healed;
     await this.#awaitAbandoned();
-    if (this.#roster.context.isDiscarded?.() === true) return skipped('the cluster is about to be discarded');
+    if (this.#roster.context.run.isDiscarded()) return skipped('the cluster is about to be discarded');
     return this.#withTimeout(GROW_TIMEOUT_MS, (late) => grow(this.#roster, electionMs, late));
   }
 
@@ -143,7 +144,7 @@ class MembershipCommands implements AdminCommands {
       return { ...outcome, evidence: { ...outcome.evidence, ...(await this.#comparison.compare(signal)) } };
     }
     const { context, release } = this.#roster;
-    if (context.replaysStoredRuns === undefined) await awaitElection(context, signal, release);
+    if (!context.settings.replaysStoredRuns) await awaitElection(context, signal, release);
     const remove = (late: AbortSignal) =>
       (f === 'shrink-twice' ? shrinkTwice : shrink)(this.#roster, value, random, late);
     return skipOnFailure(await this.#withTimeout(SHRINK_TIMEOUT_MS, remove, signal));

@@ -3,7 +3,8 @@
 import type { Node } from '../../core/environment.ts';
 import type { Membership } from '../../core/system.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
-import { type FaultContext, runningNodes } from '../fault-context.ts';
+import { runningNodes } from '../choose-nodes.ts';
+import type { FaultContext } from '../fault-context.ts';
 
 export const minVoters = 2;
 /** After other faults are healed, the cluster may need this long to elect a leader. */

@@ -8,8 +8,10 @@ import type { Json } from '../../../checkers/json.ts';
 import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
-import { failed, reasonOf, recordIntent, runningLeaders, runningNodes, skipped } from '../fault-context.ts';
+import { runningLeaders, runningNodes } from '../choose-nodes.ts';
+import { recordIntent } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { failed, reasonOf, skipped } from '../outcomes.ts';
 import type { LeaderCutOff } from './cut-off-leader.ts';
 import { allFinished, awaitsCalm, electionMs, type Roster } from './roster.ts';
 

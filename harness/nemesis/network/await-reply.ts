@@ -5,7 +5,8 @@ import type { Link } from '../../core/environment.ts';
 import { linkName } from '../../core/links.ts';
 import type { Random } from '../../core/random.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
-import type { Details, FaultContext } from '../fault-context.ts';
+import type { FaultContext } from '../fault-context.ts';
+import type { Details } from '../outcomes.ts';
 
 const timedShare = 1 / 2;
 /** No other fault can begin or end during the wait. */
@@ -17,7 +18,7 @@ export async function sometimesAwaitReply(
   links: readonly Link[],
   random: Random,
 ): Promise<Details> {
-  if (net.awaitReply === undefined || storm?.conditions !== undefined || random.next() >= timedShare)
+  if (net.awaitReply === undefined || storm.conditions !== undefined || random.next() >= timedShare)
     return {};
   const startedAt = timer.now();
   const link = await net.awaitReply(links, maxWaitMs);

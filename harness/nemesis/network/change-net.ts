@@ -1,7 +1,7 @@
 import type { Evidence } from '../../core/environment.ts';
 import { elapsedMs, type Timer } from '../../core/time/clock.ts';
-import { type Details, failed, reasonOf } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { type Details, failed, reasonOf } from '../outcomes.ts';
 
 /** The change counts only if the probes of all links confirm it; otherwise `unverified` is the reason of the failure. */
 export async function changeNet(

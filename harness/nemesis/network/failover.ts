@@ -17,7 +17,7 @@ export interface FailoverSteps {
   /** The nodes that are cut off from the majority. */
   readonly isolated: () => readonly NodeName[];
   /** Gets the failover's length once it is over. */
-  readonly duration?: { tookMs: number } | undefined;
+  readonly duration?: { tookMs: number };
 }
 
 /** The time in which clients can read from the old leader what its successor has overwritten. */

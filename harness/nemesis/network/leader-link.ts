@@ -3,7 +3,8 @@
 
 import type { NodeName } from '../../core/environment.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
-import { type FaultContext, leaderTargets, nodeNames, runningNodes } from '../fault-context.ts';
+import { leaderTargets, runningNodes } from '../choose-nodes.ts';
+import { type FaultContext, nodeNames } from '../fault-context.ts';
 import { findLeaders } from '../leaders/find-leaders.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { isolateOne } from './grudges.ts';
@@ -21,7 +22,7 @@ export async function cutLeaderLink(
   signal: AbortSignal,
 ): Promise<FaultOutcome> {
   const linkCut = await cutBy('leader-link');
-  const electionMs = context.storm?.conditions?.electionMs;
+  const electionMs = context.storm.conditions?.electionMs;
   const ends = Object.keys(linkCut.evidence.grudge ?? {});
   if (electionMs === undefined || linkCut.status !== 'applied' || ends.length !== 2) return linkCut;
   const [leader = ''] = (await leaderTargets(context, signal)).nodes;
@@ -42,13 +43,14 @@ async function winsElection(
   electionMs: number,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { timer, appends, environment } = context;
+  const { timer, leaderEvidence, environment } = context;
   const asked = runningNodes(context).filter(({ name }) => name === rival);
   const startedAt = timer.now();
   while (!signal.aborted && elapsedMs(timer, startedAt) < Math.min(maxWaitMs, maxWait * electionMs)) {
     // Reading the messages costs the store nothing.
     const claims =
-      appends?.leadersAmong(nodeNames(environment)) ?? (await findLeaders(context, asked, signal)).claims;
+      leaderEvidence.appends?.leadersAmong(nodeNames(environment)) ??
+      (await findLeaders(context, asked, signal)).claims;
     if (claims.some(({ node }) => node === rival)) return true;
     await timer.sleep(Math.ceil(pollInterval * electionMs), signal);
   }

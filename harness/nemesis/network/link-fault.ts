@@ -6,18 +6,11 @@ import type { Link, LinkRule } from '../../core/environment.ts';
 import { linkName, linksOf, refusedLinks } from '../../core/links.ts';
 import type { Random } from '../../core/random.ts';
 import { slownessMs } from '../../facts/storm-conditions.ts';
-import {
-  callKey,
-  chooseNodes,
-  type Details,
-  type FaultContext,
-  failed,
-  nodeNames,
-  recordIntent,
-  skipped,
-} from '../fault-context.ts';
+import { chooseNodes } from '../choose-nodes.ts';
+import { callKey, type FaultContext, nodeNames, recordIntent } from '../fault-context.ts';
 import { injectionsOn, scheduled } from '../fault-schedule.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { type Details, failed, skipped } from '../outcomes.ts';
 import { chooseTwoRoles, type Groups, twoRoleInjections } from '../roles/role-links.ts';
 import { twoRoles } from '../roles/role-target.ts';
 import { parseTargets, type TargetSpec, type Targets, targetSchema } from '../targets.ts';
@@ -145,7 +138,7 @@ function drawRule(
   { storm }: FaultContext,
   random: Random,
 ): LinkRule {
-  if (name !== 'delay' || storm?.conditions === undefined) return random.pick(kinds);
+  if (name !== 'delay' || storm.conditions === undefined) return random.pick(kinds);
   const delayMs = slownessMs(storm.conditions, 'link', random.next());
   return { kind: 'delay', delayMs, jitterMs: Math.floor(delayMs / 2) };
 }

@@ -76,7 +76,7 @@ describe.each(linkFaults.map(({ description }) => description.name))('the link f
       intents.push(intent);
     };
     cluster.net.breaksHalfWay = true;
-    const { nemesis } = makeFault(name, cluster.context({ intend }));
+    const { nemesis } = makeFault(name, cluster.context({ run: { intend } }));
     expect(await nemesis.invoke(start(['n1']), never)).toMatchObject({
       status: 'failed',
       reason: 'no rule could be set on n2',
@@ -161,7 +161,7 @@ describe('a partition that cuts off clients', () => {
     const cluster = new FakeCluster(5);
     const intents: Intent[] = [];
     const intend = async (intent: Intent) => void intents.push(intent);
-    const { nemesis } = partition.make(cluster.context({ cutClients: true, intend }));
+    const { nemesis } = partition.make(cluster.context({ settings: { cutClients: true }, run: { intend } }));
     const groups = [
       ['n1', 'n4'],
       ['n2', 'n3', 'n5'],
@@ -181,7 +181,7 @@ describe('a partition that cuts off clients', () => {
 
   it('restores the rules of other faults after the heal', async () => {
     const cluster = new FakeCluster(3);
-    const context = cluster.context({ cutClients: true });
+    const context = cluster.context({ settings: { cutClients: true } });
     const delay = makeFault('delay', context).nemesis;
     const cutting = partition.make(context).nemesis;
     await delay.invoke({ f: 'start-delay', value: ['n1'] }, never);

@@ -78,7 +78,7 @@ describe('the partition fault', () => {
       expect(cluster.journal).toEqual([]);
       intents.push(intent);
     };
-    const { nemesis } = partition.make(cluster.context({ intend }));
+    const { nemesis } = partition.make(cluster.context({ run: { intend } }));
     cluster.net.breaksHalfWay = true;
     const outcome = await nemesis.invoke({ f: 'start-partition', value: [['n1'], ['n2', 'n3']] }, never);
     expect(intents).toEqual([
@@ -95,7 +95,7 @@ describe('the partition fault', () => {
     const intend = async () => {
       throw new Error('disk full');
     };
-    const { nemesis } = partition.make(cluster.context({ intend }));
+    const { nemesis } = partition.make(cluster.context({ run: { intend } }));
     expect(await nemesis.invoke({ f: 'start-partition', value: 'halves' }, never)).toMatchObject({
       status: 'failed',
       reason: 'not started: disk full',

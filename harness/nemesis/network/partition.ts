@@ -10,22 +10,13 @@ import { clientNodes } from '../../core/roles.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { anySystem, firewallRules } from '../../facts/fault-traits.ts';
 import { aimInjections } from '../aim-injections.ts';
-import {
-  callKey,
-  chooseNodes,
-  type FaultContext,
-  type FaultType,
-  failed,
-  lastWriters,
-  leaderTargets,
-  nodeNames,
-  recordIntent,
-  skipped,
-} from '../fault-context.ts';
+import { chooseNodes, lastWriters, leaderTargets } from '../choose-nodes.ts';
+import { callKey, type FaultContext, type FaultType, nodeNames, recordIntent } from '../fault-context.ts';
 import { type Injection, injectionsOn, scheduled } from '../fault-schedule.ts';
 import { hostInjections } from '../hosts.ts';
 import { canFailOver } from '../leaders/may-have-leader.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { failed, skipped } from '../outcomes.ts';
 import { distinctRoles, withinRole } from '../roles/role-context.ts';
 import { chooseTwoRoles, extendToOtherRoles, twoRoleInjections, withoutQuorum } from '../roles/role-links.ts';
 import { parseRoleTarget, twoRoles } from '../roles/role-target.ts';
@@ -121,7 +112,7 @@ function make(context: FaultContext): Fault {
     const leaderBasis = focus.leaderBasis && (focus.nodes.length > 0 ? focus.leaderBasis : 'none');
     const note = hasRoles ? describeGrudge(grudge) : planned.note?.concat(basisText[leaderBasis ?? 'none']);
     const isolated = withoutQuorum(context, grudge);
-    const clients = context.cutClients === true ? isolated.filter((node) => served.includes(node)) : [];
+    const clients = context.settings.cutClients ? isolated.filter((node) => served.includes(node)) : [];
     const chosen = {
       shape,
       ...defined({ reached: focus.reached, waitedMs: focus.waitedMs, leaderBasis }),

@@ -5,15 +5,10 @@ import type { Node, ProcessState } from '../../core/environment.ts';
 import { hasRestartPolicy } from '../../core/system-roles.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { failingDiskFaults } from '../../facts/disk-faults.ts';
-import {
-  type Details,
-  type FaultContext,
-  joinOutcomes,
-  type NodeOutcome,
-  reasonOf,
-} from '../fault-context.ts';
-import { type EvidenceByNode } from '../fault-evidence.ts';
+import type { FaultContext } from '../fault-context.ts';
+import type { EvidenceByNode } from '../fault-evidence.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { type Details, joinOutcomes, type NodeOutcome, reasonOf } from '../outcomes.ts';
 import { Postponed } from './await-replication.ts';
 import { inDependencyOrder } from './dependency-order.ts';
 import { type Condition, type NodeAction, permission } from './node-states.ts';
@@ -43,7 +38,7 @@ export async function actOnNodes(
   signal: AbortSignal,
 ): Promise<NodesOutcome> {
   // A storm has chosen this moment.
-  if (context.storm?.conditions !== undefined) context.strikeNow?.();
+  if (context.storm.conditions !== undefined) context.simulator.strikeNow?.();
   const act = async (node: Node) => [node.name, await actOnNode(context, node, action, signal)] as const;
   const isBehind = ({ name }: Node) => context.nodeStates.has(name, 'behind');
   const [behind, others] = [nodes.filter(isBehind), nodes.filter((node) => !isBehind(node))];

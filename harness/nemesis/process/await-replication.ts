@@ -6,7 +6,8 @@
 import type { Node } from '../../core/environment.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
-import { type Details, type FaultContext, reasonOf } from '../fault-context.ts';
+import type { FaultContext } from '../fault-context.ts';
+import { type Details, reasonOf } from '../outcomes.ts';
 import { withinRoleOf } from '../roles/role-context.ts';
 
 const timeoutMs = 10_000;

@@ -61,7 +61,7 @@ describe('the catch-up fault', () => {
   });
 
   it('gives the others two seconds to get ahead, however short the interval is', () => {
-    const context = new FakeCluster(3).context({ shortestWaitMs: 10, intervalMs: 100 });
+    const context = new FakeCluster(3).context({ pace: { shortestWaitMs: 10, intervalMs: 100 } });
     const times = invocations(simulate(makeFault('catch-up', context).generator, { maxOps: 6 })).map(
       ({ time }) => time / 1e6,
     );

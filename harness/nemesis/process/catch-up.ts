@@ -7,25 +7,14 @@ import type { Random } from '../../core/random.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
 import { anySystem, startsTooSlowly } from '../../facts/fault-traits.ts';
-import {
-  callKey,
-  chooseNodes,
-  type Details,
-  type FaultContext,
-  type FaultType,
-  failed,
-  joinOutcomes,
-  nodeNames,
-  recordIntent,
-  runningLeaders,
-  runningMembers,
-  skipped,
-} from '../fault-context.ts';
+import { chooseNodes, runningLeaders, runningMembers } from '../choose-nodes.ts';
+import { callKey, type FaultContext, type FaultType, nodeNames, recordIntent } from '../fault-context.ts';
 import { type Injection, scheduled } from '../fault-schedule.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { changeNet } from '../network/change-net.ts';
 import { cutLinks } from '../network/cut-links.ts';
 import { components } from '../network/grudges.ts';
+import { type Details, failed, joinOutcomes, skipped } from '../outcomes.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 import { actOnNodes } from './act-on-nodes.ts';
 import { startProcess } from './start-process.ts';

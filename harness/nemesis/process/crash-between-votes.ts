@@ -92,12 +92,12 @@ function isGrant(message: RaftMessage): boolean {
 
 /** The voters stay down until the rival's election timer has run out, so that it campaigns before they do. */
 async function restart(election: Election, voters: readonly Node[], downMs: number): Promise<void> {
-  const { environment, system, timer, strikeNow } = election.context;
+  const { environment, system, timer, simulator } = election.context;
   const ports = await Promise.all(voters.map(async (node) => node.listeningPorts?.()));
   await act(election, voters, {
     action: 'kill',
     act(node) {
-      strikeNow?.();
+      simulator.strikeNow?.();
       return killIfAlive(node);
     },
   });

@@ -6,25 +6,14 @@ import { linksOf } from '../../core/links.ts';
 import type { Stream } from '../../core/random.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { anySystem, startsTooSlowly } from '../../facts/fault-traits.ts';
-import {
-  callKey,
-  chooseNodes,
-  type Details,
-  type FaultContext,
-  type FaultType,
-  failed,
-  joinOutcomes,
-  nodeNames,
-  recordIntent,
-  runningLeaders,
-  runningNodes,
-  skipped,
-} from '../fault-context.ts';
+import { chooseNodes, runningLeaders, runningNodes } from '../choose-nodes.ts';
+import { callKey, type FaultContext, type FaultType, nodeNames, recordIntent } from '../fault-context.ts';
 import { injectionsOn, scheduled } from '../fault-schedule.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { changeNet } from '../network/change-net.ts';
 import { cutLinks } from '../network/cut-links.ts';
 import { halves } from '../network/grudges.ts';
+import { type Details, failed, joinOutcomes, skipped } from '../outcomes.ts';
 import { awaitIntervalMs } from '../raft-messages.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 import { type Action, actOnNodes } from './act-on-nodes.ts';
@@ -79,10 +68,9 @@ function make(context: FaultContext): Fault {
     const refused = await recordIntent(context, { f: injectCall, targets });
     if (refused !== undefined) return refused;
     if (signal.aborted) return skipped('interrupted', chosen);
-    const outcome =
-      context.raft?.isLive === true
-        ? await crashOnMessages(context, links, Array.isArray(spec) ? targets : [], signal)
-        : await crashOnTimer(context, links, targets, draws, signal);
+    const outcome = context.raft.isLive
+      ? await crashOnMessages(context, links, Array.isArray(spec) ? targets : [], signal)
+      : await crashOnTimer(context, links, targets, draws, signal);
     // Otherwise the next call would find the partition still active.
     if (outcome.status === 'skipped') await heal();
     return { ...outcome, evidence: { ...chosen, ...outcome.evidence, ms: elapsedMs(timer, startedAt) } };
@@ -168,7 +156,7 @@ async function crashOnTimer(
   };
   const outcome = await restartAll(context, start, signal);
   // The built-in register's simulator has triggers for this moment, and must replay stored runs event by event.
-  const unaimed = context.replaysStoredRuns !== true && {
+  const unaimed = !context.settings.replaysStoredRuns && {
     unaimed: 'it could not follow Raft messages as they were sent',
   };
   return { ...outcome, evidence: { cut: cut.evidence['links'] ?? {}, ...outcome.evidence, ...unaimed } };
@@ -192,7 +180,7 @@ async function crashOnMessages(
     await links.release();
     const free = linksOf(nodeNames(environment)).filter((link) => linkRules.holder(link) === undefined);
     await environment.net.shape(free, { kind: 'delay', delayMs: 1.5 * awaitIntervalMs });
-    const awaitMessage = context.raft?.follow(signal) ?? (async () => undefined);
+    const awaitMessage = context.raft.follow(signal);
     const outcome = await restartAll(context, (node) => system.start(node, environment.nodes), signal);
     if (outcome.status !== 'applied') return outcome;
     const crashed = await crashBetweenVotes({ context, awaitMessage, links, nodes, wanted, signal });

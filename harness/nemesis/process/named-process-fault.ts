@@ -5,16 +5,10 @@ import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
 import type { ProcessAction } from '../../core/system.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
-import {
-  chooseNodes,
-  type FaultContext,
-  joinOutcomes,
-  type NodeOutcome,
-  reasonOf,
-  recordIntent,
-  skipped,
-} from '../fault-context.ts';
+import { chooseNodes } from '../choose-nodes.ts';
+import { type FaultContext, recordIntent } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
+import { joinOutcomes, type NodeOutcome, reasonOf, skipped } from '../outcomes.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 
 export interface ProcessTarget {

@@ -40,7 +40,7 @@ describe('the kill fault', () => {
     'restarts killed nodes at the end only if the cluster is used again (discarded: %s)',
     async (isDiscarded, states) => {
       const cluster = new FakeCluster(3);
-      const { nemesis } = kill.make(cluster.context({ isDiscarded: () => isDiscarded }));
+      const { nemesis } = kill.make(cluster.context({ run: { isDiscarded: () => isDiscarded } }));
       await nemesis.invoke({ f: 'kill', value: ['n1'] }, never);
       await nemesis.restore();
       expect(cluster.states()).toBe(states);
@@ -50,11 +50,11 @@ describe('the kill fault', () => {
   it('a started node that does not serve in time is recorded, but is not a failure', async () => {
     const cluster = new FakeCluster(3);
     cluster.ready.clear();
-    const { nemesis } = kill.make(cluster.context({ readyTimeoutMs: 1_500 }));
+    const { nemesis } = kill.make(cluster.context());
     await nemesis.invoke({ f: 'kill', value: ['n1'] }, never);
     expect(await nemesis.invoke({ f: 'start', value: ['n1'] }, never)).toMatchObject({
       status: 'applied',
-      evidence: { nodes: { n1: { now: 'running', ready: false, ms: 1_500 } }, ms: 1_500 },
+      evidence: { nodes: { n1: { now: 'running', ready: false, ms: 3_000 } }, ms: 3_000 },
     });
   });
 

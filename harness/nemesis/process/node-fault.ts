@@ -4,20 +4,12 @@ import type { Node, NodeName } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
 import { rolesOf } from '../../core/system-roles.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
-import {
-  callKey,
-  chooseNodes,
-  type Details,
-  type FaultContext,
-  type FaultType,
-  failed,
-  nodeNames,
-  recordIntent,
-  skipped,
-} from '../fault-context.ts';
+import { chooseNodes } from '../choose-nodes.ts';
+import { callKey, type FaultContext, type FaultType, nodeNames, recordIntent } from '../fault-context.ts';
 import { type Injection, injectionsOn, scheduled } from '../fault-schedule.ts';
 import { hostInjections } from '../hosts.ts';
 import type { Fault, FaultDescription, FaultOutcome } from '../nemesis.ts';
+import { type Details, failed, skipped } from '../outcomes.ts';
 import { dataLossRandom, spareMajorities } from '../roles/data-loss.ts';
 import { withinRoleOf } from '../roles/role-context.ts';
 import { parseForced, parseTargets, type TargetSpec } from '../targets.ts';
@@ -180,7 +172,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
           : perform(f, spec, signal, { isForced: forced?.force === true });
       },
       async restore() {
-        const mayStayDown = context.isDiscarded?.() === true && !context.replaysStoredRuns;
+        const mayStayDown = context.run.isDiscarded() && !context.settings.replaysStoredRuns;
         if (fault.heal.action === 'start' && lossyRoles.length === 0 && mayStayDown)
           return skipped('the cluster is about to be discarded');
         return healAll('all', new AbortController().signal, lossyRoles.length > 0);

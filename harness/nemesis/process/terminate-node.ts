@@ -1,5 +1,6 @@
 import type { Node } from '../../core/environment.ts';
-import type { Details, FaultContext } from '../fault-context.ts';
+import type { FaultContext } from '../fault-context.ts';
+import type { Details } from '../outcomes.ts';
 import { killIfAlive } from './start-process.ts';
 
 /**

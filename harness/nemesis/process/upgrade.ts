@@ -9,17 +9,10 @@ import { pipe } from '../../generator/generator.ts';
 import { cycle } from '../../generator/order.ts';
 import { sequence } from '../../generator/sources.ts';
 import { stagger } from '../../generator/timing.ts';
-import {
-  callKey,
-  type FaultContext,
-  type FaultType,
-  joinOutcomes,
-  type NodeOutcome,
-  recordIntent,
-  runningNodes,
-  skipped,
-} from '../fault-context.ts';
+import { runningNodes } from '../choose-nodes.ts';
+import { callKey, type FaultContext, type FaultType, recordIntent } from '../fault-context.ts';
 import { type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { joinOutcomes, type NodeOutcome, skipped } from '../outcomes.ts';
 import { retrySkipped } from '../retry-skipped.ts';
 import { startProcess } from './start-process.ts';
 import { terminateNode } from './terminate-node.ts';
@@ -58,7 +51,7 @@ export const upgrade: FaultType = {
     const back = reversible.map(() => ({ f: 'downgrade' }));
     const settle = { f: 'settle-upgrade' };
     const calls = sequence([...steps, ...back, settle]);
-    const everyMs = (rolloutIntervals * context.intervalMs) / Math.max(1, steps.length);
+    const everyMs = (rolloutIntervals * context.pace.intervalMs) / Math.max(1, steps.length);
     let invocations = 0;
     const invoke = async ({ f, value }: Call, signal: AbortSignal): Promise<FaultOutcome> => {
       if (moving.length === 0)
@@ -91,7 +84,7 @@ export const upgrade: FaultType = {
         calls,
         cycle(back.length === 0 ? 1 : Infinity),
         stagger(everyMs, stream.fork('schedule')),
-        retrySkipped(['upgrade', 'downgrade'], context.intervalMs),
+        retrySkipped(['upgrade', 'downgrade'], context.pace.intervalMs),
       ),
       recovery: sequence([settle]),
     };

@@ -2,9 +2,10 @@
 
 import { partitionedNodes } from '../../../checkers/faults/connectivity.ts';
 import { affectedTargets } from '../../../checkers/faults/fault-spans.ts';
-import type { Link, NodeName } from '../../core/environment.ts';
+import type { Link } from '../../api/network.ts';
+import type { NodeName } from '../../core/environment.ts';
 import type { Role } from '../../core/roles.ts';
-import type { FaultContext } from '../fault-context.ts';
+import type { FaultContext, RunView } from '../fault-context.ts';
 import type { Fault, FaultOutcome } from '../nemesis.ts';
 import { distinctRoles } from './role-context.ts';
 
@@ -24,13 +25,13 @@ function connectedRoles(
   return [...reached];
 }
 
-/** Undefined if there is only one role, or the environment cannot see traffic. A role stays reached while a fault silences it. */
+/** All count as reached if there is only one role, or the environment cannot see traffic. A role stays reached while a fault silences it. */
 export function trackReachedNodes(
   context: Pick<FaultContext, 'system' | 'environment'>,
-): FaultContext['reachedNodes'] {
+): RunView['reachedNodes'] {
   const { net } = context.environment;
   const roles = distinctRoles(context);
-  if (roles.length === 0 || net.linksInUse === undefined) return undefined;
+  if (roles.length === 0 || net.linksInUse === undefined) return () => undefined;
   let reached: readonly Role[] = roles.filter(({ clientNodes }) => clientNodes.length > 0);
   return () => {
     if (reached.length < roles.length) reached = connectedRoles(reached, roles, net.linksInUse?.() ?? []);
@@ -39,19 +40,21 @@ export function trackReachedNodes(
 }
 
 /** Marks the injections that chose only nodes which the workload does not reach. A call that lists its nodes chose nothing. */
-export function markingUnreached(fault: Fault, { reachedNodes }: FaultContext): Fault {
-  if (reachedNodes === undefined) return fault;
-  const invoke: Fault['nemesis']['invoke'] = async (call, signal) => {
-    if (!fault.band.from.includes(call.f) || Array.isArray(call.value))
-      return fault.nemesis.invoke(call, signal);
-    const reached = reachedNodes();
-    const outcome = await fault.nemesis.invoke(call, signal);
-    const hit = nodesHit(outcome);
-    const isUnreached =
-      outcome.status === 'applied' && hit.length > 0 && !hit.some((node) => reached.includes(node));
-    return isUnreached ? { ...outcome, evidence: { ...outcome.evidence, unreached: true } } : outcome;
+export function markingUnreached(fault: Fault, { run }: FaultContext): Fault {
+  const invoke: Fault['nemesis']['invoke'] = (call, signal) => {
+    const isChoosing = fault.band.from.includes(call.f) && !Array.isArray(call.value);
+    const reached = isChoosing ? run.reachedNodes() : undefined;
+    const invoked = fault.nemesis.invoke(call, signal);
+    return reached === undefined ? invoked : invoked.then((outcome) => markIfUnreached(outcome, reached));
   };
   return { ...fault, nemesis: { ...fault.nemesis, invoke } };
+}
+
+function markIfUnreached(outcome: FaultOutcome, reached: readonly NodeName[]): FaultOutcome {
+  const hit = nodesHit(outcome);
+  const isUnreached =
+    outcome.status === 'applied' && hit.length > 0 && !hit.some((node) => reached.includes(node));
+  return isUnreached ? { ...outcome, evidence: { ...outcome.evidence, unreached: true } } : outcome;
 }
 
 function nodesHit(outcome: FaultOutcome): readonly NodeName[] {

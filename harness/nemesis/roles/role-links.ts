@@ -29,7 +29,7 @@ export function chooseTwoRoles(context: FaultContext, random: Random): Groups {
     roles.slice(i + 1).map((other) => [one.nodes, other.nodes] as const),
   );
   const inUse = context.environment.net.linksInUse?.() ?? [];
-  const reached = context.reachedNodes?.();
+  const reached = context.run.reachedNodes();
   const talking = pairs.filter(
     ([one, other]) =>
       carriesTraffic(inUse, one, other) && one.some((node) => reached?.includes(node) ?? true),

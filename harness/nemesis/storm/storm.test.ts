@@ -14,10 +14,14 @@ it.each([
   const { takeover } = storm.make({
     system: { availableWithMajority },
     environment: { nodes: ['n1', 'n2', 'n3'].map((name) => ({ name })) },
-    untargetedFaults: ['partition'],
-    intervalMs: 200,
-    recoveryTimeoutMs: 30_000,
-    isMajorityStallKnown,
+    pace: { intervalMs: 200 },
+    settings: {
+      allNodes: ['n1', 'n2', 'n3'],
+      untargetedFaults: ['partition'],
+      recoveryTimeoutMs: 30_000,
+      isMajorityStallKnown,
+    },
+    simulator: {},
     stream: Stream.of(1),
   } as unknown as FaultContext);
   const calls = invocations(quick(takeover?.schedule(3_000) ?? none));

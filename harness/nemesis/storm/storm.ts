@@ -9,15 +9,10 @@ import type { OpGenerator } from '../../generator/generator.ts';
 import { phases } from '../../generator/order.ts';
 import { deferred, none, sequence } from '../../generator/sources.ts';
 import { majorityWaitMs } from '../await-write.ts';
-import {
-  type FaultContext,
-  type FaultType,
-  failed,
-  nodeNames,
-  runningNodes,
-  skipped,
-} from '../fault-context.ts';
+import { runningNodes } from '../choose-nodes.ts';
+import { type FaultContext, type FaultType, nodeNames, type Pace } from '../fault-context.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { failed, skipped } from '../outcomes.ts';
 import { awaitReady } from '../process/start-process.ts';
 import { faultsOfStorm, maySyncLater } from './storm-faults.ts';
 import { type StormOptions, stormSchedule } from './storm-schedule.ts';
@@ -45,8 +40,8 @@ const maxWaitInElections = 5;
 
 /** Calls: `{f: 'start-storm', value: {electionMs, clients}}` and `{f: 'stop-storm'}`. */
 function make(context: FaultContext): Fault {
-  const { storm: shared = { restarted: new Set() }, untargetedFaults = [], system } = context;
-  const faults = faultsOfStorm(untargetedFaults, maySyncLater(system));
+  const { storm: shared, settings, system } = context;
+  const faults = faultsOfStorm(settings.untargetedFaults, maySyncLater(system));
 
   async function stop(): Promise<FaultOutcome> {
     if (shared.conditions === undefined) return skipped('no storm was active');
@@ -55,14 +50,14 @@ function make(context: FaultContext): Fault {
   }
 
   const schedule = (lengthMs: number): OpGenerator =>
-    withElectionTime(context, faults, (electionMs, time) =>
+    withElectionTime(context.pace, faults, (electionMs, time) =>
       stormSchedule({
         nodes: nodeNames(context.environment),
-        allNodes: context.allNodes ?? nodeNames(context.environment),
+        allNodes: settings.allNodes,
         faults,
         electionMs,
         ...waitsOf(context, electionMs),
-        steps: context.steps,
+        steps: context.simulator.steps,
         stream: context.stream.fork('nemesis/storm'),
         endsAt: time + lengthMs * nanosPerMs,
       }),
@@ -101,16 +96,17 @@ async function awaitRestarted(context: FaultContext, signal: AbortSignal): Promi
   const names = nodeNames(environment);
   const isCutOff = (name: string): boolean =>
     cut.filter(({ from, to }) => to === name && names.includes(from)).length > names.length / 2;
-  const starting = runningNodes(context).filter(({ name }) => shared?.restarted.has(name) && !isCutOff(name));
-  shared?.restarted.clear();
+  const starting = runningNodes(context).filter(({ name }) => shared.restarted.has(name) && !isCutOff(name));
+  shared.restarted.clear();
   await Promise.all(starting.map((node) => awaitReady(node, context, signal)));
 }
 
 /** If a majority that owes a write has not served, the trial already has its verdict. */
 function waitsOf(
-  { system, recoveryTimeoutMs, isMajorityStallKnown, trialStallMs }: FaultContext,
+  { system, settings }: FaultContext,
   electionMs: number,
 ): Pick<StormOptions, 'majorityTimeoutMs' | 'maxStallMs'> {
+  const { recoveryTimeoutMs, isMajorityStallKnown, trialStallMs } = settings;
   const isOwed = roleTraitsOf(system).availableWithMajority === true && recoveryTimeoutMs !== undefined;
   if (!isOwed || isMajorityStallKnown)
     return { majorityTimeoutMs: maxWaitInElections * electionMs, maxStallMs: trialStallMs };
@@ -122,12 +118,12 @@ function waitsOf(
 
 /** It is the user's interval, or else the time that the others take for a write while the leader is cut off. */
 function withElectionTime(
-  { isIntervalDefault, intervalMs }: FaultContext,
+  { isIntervalDefault, intervalMs }: Pace,
   faults: readonly string[],
   then: (electionMs: number, time: number) => OpGenerator,
 ): OpGenerator {
   const goOn = (ms: number): OpGenerator => deferred((time) => then(Math.ceil(ms), time));
-  if (isIntervalDefault !== true) return goOn(intervalMs);
+  if (!isIntervalDefault) return goOn(intervalMs);
   if (!faults.includes('partition')) return goOn(electionsMs.assumed);
   const healAfter = (ms: number): OpGenerator =>
     phases(sequence([{ f: 'stop-partition' }]), goOn(Math.max(electionsMs.min, ms)));

@@ -23,9 +23,8 @@ import type { SyscallFaults } from '../../core/syscall-faults.ts';
 import { linkName, linksOf, refusedLinks } from '../../core/links.ts';
 import { Stream } from '../../core/random.ts';
 import type { LeaderClaim, RoleSystem, SystemDefinition } from '../../core/system.ts';
-import type { FaultContext } from '../fault-context.ts';
+import { basicContext, type FaultContext } from '../fault-context.ts';
 import { wholeFiles } from '../../core/whole-files.ts';
-import { linkRules } from '../network/link-rules.ts';
 import { type NodeStates, nodeStates } from '../process/node-states.ts';
 
 /** Virtual time: advances to the next sleeper when no other work is left. */
@@ -391,6 +390,12 @@ export class FakeNet implements Net {
   }
 }
 
+type Group = 'pace' | 'settings' | 'run';
+
+export type ContextOverrides = Partial<Omit<FaultContext, 'system' | Group>> & {
+  readonly [Name in Group]?: Partial<FaultContext[Name]>;
+} & { readonly system?: SystemDefinition };
+
 export class FakeCluster {
   /** All effects, in order. */
   readonly journal: string[] = [];
@@ -470,16 +475,16 @@ export class FakeCluster {
     };
   }
 
-  context(overrides: Partial<Omit<FaultContext, 'system'>> & { readonly system?: SystemDefinition } = {}): FaultContext {
+  context({ pace, settings, run, ...overrides }: ContextOverrides = {}): FaultContext {
+    const basic = basicContext(this.environment(), this.system(), this.timer);
     const context = {
-      environment: this.environment(),
-      system: this.system(),
+      ...basic,
       nodeStates: nodeStates(this.nodes.map((node) => node.name)),
-      linkRules: linkRules(),
       stream: Stream.of(7),
-      intervalMs: 10_000,
-      timer: this.timer,
       hostClockMs: () => this.hostClockMs(),
+      pace: { ...basic.pace, intervalMs: 10_000, ...pace },
+      settings: { ...basic.settings, ...settings },
+      run: { ...basic.run, ...run },
       ...overrides,
     };
     for (const node of this.nodes) node.states = context.nodeStates;

@@ -6,7 +6,7 @@ import type { LiveChecker } from '../../../checkers/online/live-checker.ts';
 import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
 import { builtInChecker, type CheckerSpec, type HistoryChecker } from '../../../checkers/registry.ts';
 import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
-import { canStopWithoutClients } from '../../controller/observers/watch-internals.ts';
+import { canStopWithoutClients } from '../../controller/fail-fast/watch-internals.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';

@@ -3,7 +3,7 @@
 import { cutOffNodes } from '../../../../checkers/faults/connectivity.ts';
 import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../../checkers/faults/fault-spans.ts';
 import { isRead } from '../../../../checkers/history/reads.ts';
-import { leaderPollMs } from '../../../controller/observers/watch-leaders.ts';
+import { leaderPollMs } from '../../../controller/observers/leaders/watch-leaders.ts';
 import type { NodeName } from '../../../core/environment.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { LeaderLine } from '../../../facts/leader-claims.ts';

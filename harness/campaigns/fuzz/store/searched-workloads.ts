@@ -3,7 +3,7 @@
 import { actions } from '../../../../checkers/actions/steps.ts';
 import { makeLiveChecker } from '../../../../checkers/online/make-live-checker.ts';
 import { allWorkloads, workloads } from '../../../../workloads/registry.ts';
-import { canStopWithoutClients } from '../../../controller/observers/watch-internals.ts';
+import { canStopWithoutClients } from '../../../controller/fail-fast/watch-internals.ts';
 import { UsageError } from '../../../core/errors.ts';
 import { allowedInstead } from '../../../core/nearest-word.ts';
 import type { System } from '../../../core/system.ts';

@@ -40,7 +40,7 @@ function injectionsOf(fault: string, nodeCount: number): readonly Injection[] | 
 export function makeReleasedFault(name: string, context: FaultContext): Fault {
   const injections = injectionsOf(name, context.environment.nodes.length);
   if (injections === undefined) return makeFault(name, context);
-  const fault = makeFault(name, { ...context, comparesMembers: false });
+  const fault = makeFault(name, { ...context, settings: { ...context.settings, comparesMembers: false } });
   const [heal = ''] = fault.band.to;
   return {
     ...fault,

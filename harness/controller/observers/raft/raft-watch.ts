@@ -124,7 +124,7 @@ export class RaftWatch implements RaftMessages {
     this.#read();
   }
 
-  async finish(): Promise<WatchedRaft> {
+  async readRest(): Promise<WatchedRaft> {
     await this.flush();
     if (!this.#hasFailed) await this.#files?.readRest().catch((error: unknown) => this.#fail(error));
     this.#files?.removeFiles();

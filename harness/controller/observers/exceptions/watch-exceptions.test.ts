@@ -2,9 +2,9 @@ import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { isQuick } from '../../../checkers/sample-size.fixture.ts';
-import type { UnexpectedExit } from '../../core/environment.ts';
-import { faultBands } from '../../nemesis/registry.ts';
+import { isQuick } from '../../../../checkers/sample-size.fixture.ts';
+import type { UnexpectedExit } from '../../../core/environment.ts';
+import { faultBands } from '../../../nemesis/registry.ts';
 import { ExceptionWatch } from './watch-exceptions.ts';
 
 function watched(before: string, after: string, { exits = [] as UnexpectedExit[], call = 'kill' } = {}) {

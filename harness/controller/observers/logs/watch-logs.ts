@@ -3,7 +3,7 @@
 
 import { appendFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { arrivalsFile } from '../../facts/node-logs.ts';
+import { arrivalsFile } from '../../../facts/node-logs.ts';
 
 const everyMs = 100;
 

@@ -4,10 +4,10 @@
 // its time in the history, so that logs of nodes can be aligned with the history.
 
 import { setMaxListeners } from 'node:events';
-import type { Environment, Node } from '../../core/environment.ts';
-import { type Clock, type Timer, withTimeout } from '../../core/time/clock.ts';
-import { isInferredBasis, type LeaderLine } from '../../facts/leader-claims.ts';
-import type { Leaders } from '../../nemesis/leaders/find-leaders.ts';
+import type { Environment, Node } from '../../../core/environment.ts';
+import { type Clock, type Timer, withTimeout } from '../../../core/time/clock.ts';
+import { isInferredBasis, type LeaderLine } from '../../../facts/leader-claims.ts';
+import type { Leaders } from '../../../nemesis/leaders/find-leaders.ts';
 
 export const leaderPollMs = 500;
 const ASKING_MS = 1_000;

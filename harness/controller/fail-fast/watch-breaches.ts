@@ -11,7 +11,7 @@ import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
 import { circumstancesOf, possibleCircumstancesOf } from '../../verdict/raft/circumstances.ts';
 import { judgeRaft } from '../../verdict/raft/judge-raft.ts';
 import { isKnownViolation, raftCheck } from '../../verdict/signatures.ts';
-import type { RaftWatch } from './raft/raft-watch.ts';
+import type { RaftWatch } from '../observers/raft/raft-watch.ts';
 
 const firstCheckEvents = 250;
 /** All checks together then read at most twice as much as the final one. */

@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Node } from '../../core/environment.ts';
-import type { Timer } from '../../core/time/clock.ts';
-import type { LeaderLine } from '../../facts/leader-claims.ts';
-import { leaderLines, leadersFile } from '../../run-directory/leaders-file.ts';
+import type { Node } from '../../../core/environment.ts';
+import type { Timer } from '../../../core/time/clock.ts';
+import type { LeaderLine } from '../../../facts/leader-claims.ts';
+import { leaderLines, leadersFile } from '../../../run-directory/leaders-file.ts';
 import { watchLeaders } from './watch-leaders.ts';
 
 const nodes = ['n1', 'n2'].map((name) => ({ name }) as Node);

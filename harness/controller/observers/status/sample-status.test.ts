@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Node } from '../../core/environment.ts';
-import { UsageError } from '../../core/errors.ts';
-import type { NodeStatus } from '../../core/system.ts';
-import type { Timer } from '../../core/time/clock.ts';
-import type { StatusLine } from '../../facts/status-lines.ts';
+import type { Node } from '../../../core/environment.ts';
+import { UsageError } from '../../../core/errors.ts';
+import type { NodeStatus } from '../../../core/system.ts';
+import type { Timer } from '../../../core/time/clock.ts';
+import type { StatusLine } from '../../../facts/status-lines.ts';
 import { sampleStatus } from './sample-status.ts';
 
 beforeEach(() => void vi.useFakeTimers({ now: 0 }));

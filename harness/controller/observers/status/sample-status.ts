@@ -1,14 +1,14 @@
 // Samples the status of all nodes during a run: once a second, and more often after each fault and each heal. A storm has too many
 // of those, so it gets a sample in each election time, and more only after all links have healed.
 
-import type { Op } from '../../../checkers/history/operation.ts';
-import type { Node } from '../../core/environment.ts';
-import { errorText } from '../../core/error-text.ts';
-import { UsageError } from '../../core/errors.ts';
-import type { System } from '../../core/system.ts';
-import { type Clock, type Timer, withTimeout } from '../../core/time/clock.ts';
-import type { StatusLine, StatusSample } from '../../facts/status-lines.ts';
-import { type Conditions, conditionsAfter } from '../../facts/storm-conditions.ts';
+import type { Op } from '../../../../checkers/history/operation.ts';
+import type { Node } from '../../../core/environment.ts';
+import { errorText } from '../../../core/error-text.ts';
+import { UsageError } from '../../../core/errors.ts';
+import type { System } from '../../../core/system.ts';
+import { type Clock, type Timer, withTimeout } from '../../../core/time/clock.ts';
+import type { StatusLine, StatusSample } from '../../../facts/status-lines.ts';
+import { type Conditions, conditionsAfter } from '../../../facts/storm-conditions.ts';
 
 const minIntervalMs = 40;
 const maxIntervalMs = 1_000;

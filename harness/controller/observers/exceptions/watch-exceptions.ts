@@ -4,19 +4,23 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import { stripVTControlCharacters } from 'node:util';
-import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
-import { callBegunBy, type FaultBandLike } from '../../../checkers/faults/fault-spans.ts';
-import type { Op } from '../../../checkers/history/operation.ts';
-import type { Node, UnexpectedExit } from '../../core/environment.ts';
-import { exceptionOf } from '../../core/process/crash-site.ts';
-import { type ExceptionText, mayHaveStack, splitExceptions } from '../../core/process/logged-exceptions.ts';
-import { excerptParts } from '../../core/process/process-log.ts';
+import { parseFaultRecord } from '../../../../checkers/faults/fault-record.ts';
+import { callBegunBy, type FaultBandLike } from '../../../../checkers/faults/fault-spans.ts';
+import type { Op } from '../../../../checkers/history/operation.ts';
+import type { Node, UnexpectedExit } from '../../../core/environment.ts';
+import { exceptionOf } from '../../../core/process/crash-site.ts';
+import {
+  type ExceptionText,
+  mayHaveStack,
+  splitExceptions,
+} from '../../../core/process/logged-exceptions.ts';
+import { excerptParts } from '../../../core/process/process-log.ts';
 import {
   type ExceptionReader,
   exceptionKey,
   summarizeException,
-} from '../../core/process/summarize-exception.ts';
-import type { CountedException } from '../../facts/recorded-facts.ts';
+} from '../../../core/process/summarize-exception.ts';
+import type { CountedException } from '../../../facts/recorded-facts.ts';
 
 const chunkBytes = 1024 * 1024;
 /** An exception that begins this close to the end of a chunk may continue in the next one. */

@@ -1,0 +1,89 @@
+// Checks what a run has recorded, with a control run if the verdict needs one.
+
+import { type Budget, budget, type CheckResult, withMaxPolls } from '../../checkers/checker.ts';
+import { liveness } from '../../checkers/faults/liveness.ts';
+import type { History } from '../../checkers/history/history.ts';
+import type { HarnessMeasures } from '../api/run.ts';
+import { adds } from '../facts/additions.ts';
+import type { TestRun } from '../run-directory/finished-run.ts';
+import { checkRun, judgedRun, type RunChecks } from '../verdict/check-run.ts';
+import { faultProblems } from '../verdict/fault-problems.ts';
+import { hiddenReadProblems } from '../verdict/notes/client-bugs.ts';
+import { idleNodesNote } from '../verdict/notes/idle-nodes.ts';
+import { leaderNote } from '../verdict/notes/leader-note.ts';
+import { raftFindingsOf } from '../verdict/raft/judge-raft.ts';
+import { withoutTimings } from '../verdict/without-timings.ts';
+import { type ControlRunner, makeControlRun, needsControl } from './control-run.ts';
+import type { RunState } from './state/run-state.ts';
+import type { TestPlan } from './state/test-plan.ts';
+
+/** Beside one for each op. A search polls its budget every few milliseconds. */
+const simulatedCheckPolls = 1_000;
+/** After Ctrl-C the user is waiting. */
+const interruptedCheckMs = 30_000;
+
+/** The operations have reached their end, or an error has ended the run. */
+export interface RecordingEnd {
+  readonly measures?: HarnessMeasures;
+  readonly error?: unknown;
+}
+
+export async function concludeRun(
+  plan: TestPlan,
+  state: RunState,
+  { measures, error }: RecordingEnd,
+  runControl: ControlRunner,
+): Promise<TestRun> {
+  const { summary, environment } = plan;
+  const history = state.history();
+  try {
+    for (const broken of (await plan.findBrokenChecks?.(history, error)) ?? []) state.addBrokenCheck(broken);
+  } catch (cause) {
+    state.problem('check', cause);
+  }
+  for (const problem of faultProblems(history)) state.problems.push(problem);
+  state.problems.push(...hiddenReadProblems(history, summary));
+
+  const checks = gatherChecks(plan, state, measures === undefined || state.ending.aborted);
+  const timeMs = Math.min(state.signal.aborted ? interruptedCheckMs : Infinity, plan.checkTimeoutMs);
+  const newBudget = (): Budget => budget({ timeMs, memoryBytes: plan.checkMemoryBytes });
+  // A simulated controller's clock stands still while it computes. What it leaves undecided is checked outside the simulation, and
+  // its control run starts from there too.
+  const isSimulated = environment.simulatesController === true;
+  const limit = isSimulated ? withMaxPolls(simulatedCheckPolls + history.length, newBudget()) : newBudget();
+  let checked = await state.stage('check', () => checkRun(history, checks, limit));
+  if (needsControl(checked.excused) && !isSimulated && adds(summary, 'control-run') && !state.isCutOff) {
+    const control = await state.stage('control run', () => makeControlRun(plan, state, runControl));
+    state.seen.control = control;
+    checked = await checkRun(history, { ...checks, control }, newBudget());
+  }
+  const result = environment.epochMs === undefined ? checked : withoutTimings(checked);
+  return state.finish(history, result, measures, suggestStrongerTest(result, history, checks));
+}
+
+/** All that the verdict depends on, besides the history. */
+function gatherChecks(plan: TestPlan, state: RunState, isPartial: boolean): RunChecks {
+  const { raftRecording, statusLines, leaderLines = [] } = state.recordings;
+  const run = () => judgedRun(plan.summary, state.history(), state.facts, isPartial);
+  const raftFindings = raftRecording && raftFindingsOf(raftRecording, run(), statusLines);
+  if (raftFindings !== undefined) state.seen.raftFindings = raftFindings;
+  return {
+    plan: { ...plan.summary, required: plan.workload.required },
+    ...state.facts,
+    statusLines,
+    leaderLines,
+    checker: plan.checker,
+    isPartial,
+    // In-memory runs are fuzz trials, and the fuzzer reruns failing ones many times.
+    verdictOnly: state.directory.path === undefined || plan.environment.simulatesController === true,
+  };
+}
+
+function suggestStrongerTest(result: CheckResult, history: History, checks: RunChecks): readonly string[] {
+  const { plan, leaderLines = [] } = checks;
+  // Longer faults would not help a cluster that did not recover from these.
+  const isStalled = result.parts?.[liveness]?.lacks?.some(({ of }) => of === 'recovery') === true;
+  if (result.validity === 'invalid' || isStalled) return [];
+  const notes = [leaderNote(plan, history, leaderLines), idleNodesNote(plan, history)];
+  return notes.filter((note) => note !== undefined);
+}

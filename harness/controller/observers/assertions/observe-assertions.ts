@@ -1,0 +1,30 @@
+// Collects the assertions that the nodes write in the format of the Antithesis SDKs.
+
+import type { Assertion } from '../../../facts/assertions.ts';
+import { assertionExcuses } from '../../../nemesis/files/log-marks.ts';
+import type { RunningTest } from '../../state/running-test.ts';
+import { findSaveDirectory, type Observer } from '../observer.ts';
+import { AssertionCollector } from './assertion-collector.ts';
+
+export interface AssertionObserver extends Observer {
+  /** The assertions so far. */
+  readonly peek: () => Promise<readonly Assertion[]>;
+}
+
+export function observeAssertions(test: RunningTest): AssertionObserver {
+  const { plan, environment, state } = test;
+  const collector = new AssertionCollector(plan.system, environment.nodes);
+  let assertions: readonly Assertion[] = [];
+  return {
+    peek: () => collector.peek(assertionExcuses(state.history())),
+    observe: (op) => collector.observe(op),
+    async afterStop() {
+      if (findSaveDirectory(test) === undefined) return;
+      const collected = await collector.collect(assertionExcuses(state.history()));
+      assertions = collected.assertions;
+      for (const message of collected.problems) state.problem('assertions', message);
+      for (const message of collected.warnings) state.warn(message);
+    },
+    finish: async () => (assertions.length > 0 ? { facts: { assertions } } : {}),
+  };
+}

@@ -1,0 +1,32 @@
+// Looks at the nodes' data directories at the end of a run: notes the empty ones, and keeps those of the nodes that crashed.
+
+import type { NodeName } from '../../core/environment.ts';
+import { findNodesWithoutFiles } from '../../run-directory/empty-data.ts';
+import { keepCrashedData } from '../../run-directory/keep-files.ts';
+import { killingFaults } from '../../verdict/notes/kills-without-files.ts';
+import type { RunningTest } from '../state/running-test.ts';
+import { findSaveDirectory, type Observer } from './observer.ts';
+
+export function observeData(test: RunningTest): Observer {
+  const { environment, state } = test;
+  let nodesWithoutFiles: readonly NodeName[] = [];
+  return {
+    async afterStop() {
+      const directory = findSaveDirectory(test);
+      if (directory === undefined) return;
+      nodesWithoutFiles = await findEmptyNodes(test);
+      const { crashes } = state;
+      const crashed = environment.nodes.filter(({ name }) => crashes.some(({ node }) => node === name));
+      await keepCrashedData(crashed, directory, (text) => state.observer.note?.(text));
+    },
+    finish: async () => (nodesWithoutFiles.length > 0 ? { facts: { nodesWithoutFiles } } : {}),
+  };
+}
+
+async function findEmptyNodes({ plan, environment, state }: RunningTest): Promise<readonly NodeName[]> {
+  const { summary, system } = plan;
+  if (killingFaults(summary).length === 0 || summary.isAttached || system.isBuiltIn || state.isCutOff)
+    return [];
+  const isSimulated = plan.environment.simulatesController === true;
+  return findNodesWithoutFiles(environment.nodes, isSimulated, system.configurationFiles?.() ?? []);
+}

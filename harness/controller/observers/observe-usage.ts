@@ -1,0 +1,35 @@
+// Notes what the system has used in a run, which its adapter and its environment have counted all along.
+
+import { defined } from '../../core/defined.ts';
+import { settingFacts } from '../../verdict/notes/unused-settings.ts';
+import type { Observations } from '../state/run-state.ts';
+import type { RunningTest } from '../state/running-test.ts';
+import type { Observer } from './observer.ts';
+
+/** Its messages, and the commands that its nodes ran. */
+export function observeUsage({ plan, environment }: RunningTest): Observer {
+  return readAfterStop(() => {
+    const commandWords =
+      plan.environment.simulatesController === true ? plan.system.commandWords() : undefined;
+    return defined({ messageCounts: environment.messageCounts?.(), commandWords });
+  });
+}
+
+/** The settings that its adapter has read. */
+export function observeSettings({ plan }: RunningTest): Observer {
+  return readAfterStop(() => {
+    // On a running cluster, declared settings are not part of the plan.
+    const reads = plan.summary.isAttached ? undefined : plan.system.readSettings?.();
+    return reads === undefined ? {} : settingFacts(plan, reads);
+  });
+}
+
+function readAfterStop(read: () => Observations): Observer {
+  let facts: Observations = {};
+  return {
+    async afterStop() {
+      facts = read();
+    },
+    finish: async () => ({ facts }),
+  };
+}

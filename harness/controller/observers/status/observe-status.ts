@@ -1,0 +1,46 @@
+// Records in status.jsonl what the adapter's `status` says about each node.
+
+import { systemOfNode } from '../../../core/system-roles.ts';
+import type { Timer } from '../../../core/time/clock.ts';
+import type { StatusLine } from '../../../facts/status-lines.ts';
+import { readStatusLines, statusWriter } from '../../../run-directory/status-file.ts';
+import type { RunningTest } from '../../state/running-test.ts';
+import type { Observer } from '../observer.ts';
+import { type StatusSampler, sampleStatus } from './sample-status.ts';
+
+export interface StatusObserver extends Observer {
+  /** Undefined before the operations, and if the run takes no samples. */
+  readonly sampler: () => StatusSampler | undefined;
+  readonly subscribe: (listener: (line: StatusLine) => void) => void;
+}
+
+export function observeStatus({ plan, environment, state }: RunningTest, timer: Timer): StatusObserver {
+  const { status } = plan.system;
+  const { path } = state.directory;
+  const listeners: ((line: StatusLine) => void)[] = [];
+  let sampler: StatusSampler | undefined;
+  return {
+    sampler: () => sampler,
+    subscribe: (listener) => void listeners.push(listener),
+    beforeOperations({ clock }) {
+      if (status === undefined || path === undefined) return;
+      const report = (error: Error): void => state.problem('status', error);
+      const append = statusWriter(path, report);
+      sampler = sampleStatus({
+        status,
+        nodes: environment.nodes.filter(({ name }) => systemOfNode(plan.system, name).status !== undefined),
+        clock,
+        timer,
+        write(line) {
+          append(line);
+          for (const listener of listeners) listener(line);
+        },
+        onAdapterError: report,
+      });
+    },
+    observe: (op) => sampler?.observe(op),
+    afterHeal: async () => sampler?.stop(),
+    finish: async () =>
+      path === undefined ? {} : { recordings: { statusLines: await readStatusLines(path) } },
+  };
+}

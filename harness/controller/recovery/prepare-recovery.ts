@@ -1,0 +1,57 @@
+// Connects the closing laps to a running test.
+
+import { clockErrorMs, maxClockErrorMs } from '../../../checkers/faults/clock-error.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import type { NodeName } from '../../core/environment.ts';
+import type { Clock } from '../../core/time/clock.ts';
+import { adds } from '../../facts/additions.ts';
+import { lapSize } from '../../facts/lap-size.ts';
+import type { NamedNemesis } from '../../nemesis/compose.ts';
+import { parseBackground } from '../../verdict/laps/background-errors.ts';
+import { isStalled } from '../../verdict/laps/is-stalled.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { ScheduleOptions } from '../phases/schedule-options.ts';
+import { awaitRecovery } from './await-recovery.ts';
+
+export interface Recovery {
+  /** Absent if the run does not wait for a stalled cluster. */
+  readonly laps?: NamedNemesis;
+  readonly schedule: Pick<ScheduleOptions, 'lap' | 'isStalled'> & { readonly extraMs: () => number };
+  observe(op: Op): void;
+}
+
+/** `isGone` says whether waiting for a node is pointless. */
+export function prepareRecovery(
+  cluster: Cluster,
+  clock: Clock,
+  isGone: (node: NodeName) => boolean,
+): Recovery {
+  const { plan, environment, time: timer, state, exits } = cluster;
+  const { nodes } = environment;
+  // A trial of the built-in register has no recovery plan, and fixed deadlines.
+  const extraMs = () =>
+    (plan.recovery ?? plan.returnTimeoutMs) === undefined
+      ? 0
+      : Math.min(maxClockErrorMs, clockErrorMs(state.history()));
+  if (plan.recovery === undefined) return { schedule: { extraMs }, observe() {} };
+  const { timeoutMs } = plan.recovery;
+  const lap = lapSize(plan.summary);
+  const laps = awaitRecovery(lap, {
+    nodes,
+    clock,
+    timer,
+    opTimeoutMs: plan.summary.opTimeoutMs,
+    timeoutMs: () => timeoutMs + extraMs(),
+    extraLaps: plan.extraLaps ?? 0,
+    samplesSmallRises: plan.samplesSmallRises,
+    background: plan.backgroundErrors === undefined ? undefined : parseBackground(plan.backgroundErrors),
+    judgedSoFar: () => state.judgedSoFar(),
+    facts: () => ({
+      gone: nodes.map(({ name }) => name).filter(isGone),
+      keepsCrashing: nodes.some(({ name }) => exits.keepsExiting(name)),
+    }),
+    hasCrashed: () => exits.hasNewCrash,
+  });
+  const withoutLaps = !adds(plan.summary, 'laps') && { isStalled: () => isStalled(state.judgedSoFar()) };
+  return { laps, schedule: { lap, extraMs, ...withoutLaps }, observe: (op) => laps.observe(op) };
+}
