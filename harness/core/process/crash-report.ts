@@ -47,7 +47,7 @@ const formats: readonly Format[] = [
 ];
 
 /** Markers that are at most this many lines apart belong to one report, as when a failed assertion raises a signal. */
-const maxReportGap = 30;
+export const maxReportGap = 30;
 
 /** The last crash report among the lines of a log. */
 export function findCrashReport(lines: readonly string[]): CrashReport | undefined {

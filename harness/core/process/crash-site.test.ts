@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { crashSite, describeCrash, exceptionOf } from './crash-site.ts';
 import { crashExcerpt } from './process-log.ts';
@@ -116,10 +116,4 @@ it.each([
   for (const log of [recorded(name), deep, `${recorded(name)}shutting down\n`.replaceAll('\n', '\r\n')])
     expect(crashSite(exit(crashExcerpt(log)))).toBe(site);
   expect(exceptionOf(exit(`${recorded(name)}wal: bad magic\n`))).toBeUndefined();
-});
-
-it('keeps the naming of releases independent of all other code', () => {
-  const directory = new URL('../released/crash-names/', import.meta.url);
-  const sources = readdirSync(directory).map((file) => readFileSync(new URL(file, directory), 'utf8'));
-  expect(sources.join('\n').match(/ from '(?!\.\/[\w-]+\.ts').*/g)).toBeNull();
 });

@@ -4,7 +4,7 @@ import type { UnexpectedExit } from '../environment.ts';
 import { crashPlace, registerPlace } from './crash-place.ts';
 import { exceptionReason, findCrashReport } from './crash-report.ts';
 import { type FatalException, findFatalException } from './fatal-exception.ts';
-import { errorLine, excerptParts, significantLines } from './process-log.ts';
+import { type ExceptionFinder, errorLine, excerptParts, significantLines } from './process-log.ts';
 import { registerFrame } from './register-frames.ts';
 
 type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords'>;
@@ -14,7 +14,7 @@ const maxLength = 300;
 /** Such as `crashed with SIGABRT: raft.c:5: apply: Assertion … failed.` */
 export function describeCrash(exit: Exit): string {
   const { reason, lastLine } = explain(exit);
-  const crashed = `crashed with ${howOf(exit)}`;
+  const crashed = `crashed with ${describeStatus(exit)}`;
   const frame = registerFrame(exceptionOf(exit));
   const place = frame === undefined ? '' : `; in ${frame.function} (${frame.file}:${frame.line})`;
   if (reason !== undefined) return `${crashed}: ${reason.slice(0, maxLength)}${place}`;
@@ -32,17 +32,23 @@ export function crashSite(exit: Exit, nodes: readonly string[] = []): string {
   const place = frame
     ? registerPlace(reason, frame)
     : crashPlace(reason, exception, excerptParts(exit.lastWords).lines);
-  return place ?? (stableLine(reason, nodes) || howOf(exit));
+  return place ?? (stableLine(reason, nodes) || describeStatus(exit));
 }
 
-function howOf({ code, signal }: Exit): string {
+export function describeStatus({ code, signal }: Exit): string {
   return signal ?? `exit code ${code}`;
 }
 
 const logPrefix =
   /^(?:\d+:[A-Z] \d+ \w+ \d{4} [\d:.]+ [#*.-] |\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z| ?[+-][\d:]{4,5}| UTC)?\]? +|[IWEF]\d{4} [\d:.]+ +\d+ )/;
 
-const levels = {
+/** Patterns for the lines that report a fatal error, and for those that report no error. */
+export interface LogLevels {
+  readonly fatal: RegExp;
+  readonly routine: RegExp;
+}
+
+export const logLevels: LogLevels = {
   fatal:
     /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)|\[(?:fatal|crit(?:ical)?|emerg)\]|\b[Uu]nrecoverable\b|\b[Aa]borting\b/,
   routine:
@@ -55,8 +61,11 @@ function isSignal({ code, signal }: Exit): boolean {
 }
 
 /** The exception that ended the process, if its log has one. */
-export function exceptionOf(exit: Exit): FatalException | undefined {
-  return isSignal(exit) ? undefined : findFatalException(excerptParts(exit.lastWords).lines);
+export function exceptionOf(
+  exit: Exit,
+  findException: ExceptionFinder = findFatalException,
+): FatalException | undefined {
+  return isSignal(exit) ? undefined : findException(excerptParts(exit.lastWords).lines);
 }
 
 interface Quote {
@@ -64,14 +73,17 @@ interface Quote {
   readonly lastLine?: string;
 }
 
-function explain(exit: Exit): Quote {
-  const exception = exceptionOf(exit);
-  if (exception === undefined) return explainByLines(exit);
+export function explain(exit: Exit, findException: ExceptionFinder = findFatalException): Quote {
+  const exception = exceptionOf(exit, findException);
+  if (exception === undefined) return explainByLines(exit, logLevels, findException);
   return { reason: withoutPrefix(exceptionReason(exception, excerptParts(exit.lastWords).lines)) };
 }
 
-function explainByLines(exit: Exit): Quote {
-  const { fatal, routine } = levels;
+export function explainByLines(
+  exit: Exit,
+  { fatal, routine }: LogLevels,
+  findException: ExceptionFinder,
+): Quote {
   const lastWords = excerptParts(exit.lastWords).end;
   const report = findCrashReport(lastWords.split(/\r?\n/));
   if (report !== undefined) return { reason: withoutPrefix(report.reason) };
@@ -79,14 +91,17 @@ function explainByLines(exit: Exit): Quote {
   const last = lines.at(-1);
   if (last === undefined) return {};
   const fatalAt = lines.findLastIndex((line) => fatal.test(line));
-  if (fatalAt !== -1) return { reason: withoutPrefix(errorLine(lines.slice(fatalAt).join('\n'))) };
+  if (fatalAt !== -1)
+    return { reason: withoutPrefix(errorLine(lines.slice(fatalAt).join('\n'), findException)) };
   // A signal strikes without warning, so earlier errors are unrelated.
   if (isSignal(exit)) return { lastLine: withoutPrefix(last) };
   const recent = lines.filter((line) => !routine.test(line)).slice(-3);
   const latest = recent.at(-1);
   if (latest === undefined) return { lastLine: withoutPrefix(last) };
   // A line without a timestamp may continue the message before it.
-  return { reason: withoutPrefix(logPrefix.test(latest) ? latest : errorLine(recent.join('\n'))) };
+  return {
+    reason: withoutPrefix(logPrefix.test(latest) ? latest : errorLine(recent.join('\n'), findException)),
+  };
 }
 
 function withoutPrefix(line: string): string {

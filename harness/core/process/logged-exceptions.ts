@@ -47,7 +47,7 @@ const formats: readonly Format[] = [
   {
     marker: /^ {2}\+ Exception Group Traceback /,
     end: (lines, marked) => endOf(lines, marked, /^ +[|+]/),
-    parse: findFatalException,
+    parse: (lines) => findFatalException(lines),
   },
   {
     marker: /Traceback \(most recent call last\):$/,
@@ -58,7 +58,7 @@ const formats: readonly Format[] = [
   {
     marker: frameLine,
     end: (lines, marked) => endOf(lines, marked, /^(?:\s|[}\]]|Caused by: )/),
-    parse: findFatalException,
+    parse: (lines) => findFatalException(lines),
   },
   {
     marker: /^goroutine \d+ \[running/,

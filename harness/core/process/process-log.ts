@@ -1,9 +1,9 @@
 // Reads a process's log: the head, the tail, and the line that explains why it exited.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { releasedExcerpt, releasedExcerptMark } from '../released/crash-names/excerpt.ts';
+import { releasedExcerpt, releasedExcerptMark } from '../released/crash-excerpt.ts';
 import { findCrashReport } from './crash-report.ts';
-import { findFatalException, isGroupOutline } from './fatal-exception.ts';
+import { type FatalException, findFatalException, isGroupOutline } from './fatal-exception.ts';
 
 const startBytes = 64 * 1024;
 const tailBytes = 2_000;
@@ -105,11 +105,13 @@ const errorPatterns = [
   /\b(?:error|cannot|can't|can not|could not|couldn't|unable to|failed|failure|denied|refused|no such|not found|not permitted|not allowed|invalid|unknown|unrecogni[sz]ed|unexpected|illegal|missing|required|usage)\b/i,
 ];
 
+export type ExceptionFinder = (lines: readonly string[]) => FatalException | undefined;
+
 /** The reason in a crash report or a fatal exception, else the first line that reports an error, else the last line with text. */
-export function errorLine(log: string): string {
+export function errorLine(log: string, findException: ExceptionFinder = findFatalException): string {
   const report = findCrashReport(log.split('\n'));
   if (report !== undefined) return report.reason;
-  const exception = findFatalException(excerptParts(log).lines);
+  const exception = findException(excerptParts(log).lines);
   if (exception !== undefined && exception.runtime !== 'java') return exception.message;
   const { lines, first } = findError(log);
   const line = (lines[first] ?? '').trim();

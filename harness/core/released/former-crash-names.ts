@@ -1,15 +1,44 @@
 // The other names that releases gave a crash. Users have stored them in `expectedViolations`.
+// They come from today's parsers, so a change to those must keep every name in harness/core/process/testdata/released-names.json.
 
 import { crashPlace } from '../process/crash-place.ts';
-import { crashSite, exceptionOf } from '../process/crash-site.ts';
+import {
+  crashSite,
+  describeStatus,
+  exceptionOf,
+  explain,
+  explainByLines,
+  type LogLevels,
+  logLevels,
+  stableLine,
+} from '../process/crash-site.ts';
 import { placeInBundle, registerFrame } from '../process/register-frames.ts';
-import { releasedNames } from './crash-names/names.ts';
+import { findReleasedException, releasedExcerptMark } from './crash-excerpt.ts';
 
 type Exit = Parameters<typeof crashSite>[0];
 
 export function formerCrashSites(exit: Exit, nodes: readonly string[] = []): readonly string[] {
   const site = crashSite(exit, nodes);
   return [...releasedNames(exit, nodes), ...bundledNames(exit)].filter((name) => name !== site);
+}
+
+const firstLevels: LogLevels = {
+  fatal: /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)/,
+  routine:
+    /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/,
+};
+
+/** Each name once. The first is the one that earlier releases stored as `formerName`. */
+function releasedNames(given: Exit, nodes: readonly string[]): readonly string[] {
+  const exit = { ...given, lastWords: given.lastWords.split(releasedExcerptMark).at(-1) ?? '' };
+  const findNoException = (): undefined => undefined;
+  const quotes = [
+    explainByLines(exit, firstLevels, findReleasedException),
+    explainByLines(exit, firstLevels, findNoException),
+    explainByLines(exit, logLevels, findNoException),
+    explain(exit, findReleasedException),
+  ];
+  return [...new Set(quotes.map(({ reason = '' }) => stableLine(reason, nodes) || describeStatus(exit)))];
 }
 
 /** What the signatures in bundle-signatures.ts match. */

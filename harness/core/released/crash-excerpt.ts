@@ -1,7 +1,7 @@
-// Frozen: the part of a log from which releases named a crash. See names.ts.
+// The part of a log from which releases named a crash. The names in former-crash-names.ts change if it does.
 
-import { findFatalException } from './exceptions.ts';
-import { findCrashReport, maxReportGap } from './reports.ts';
+import { findCrashReport, maxReportGap } from '../process/crash-report.ts';
+import { type FatalException, findFatalException, pythonFrames } from '../process/fatal-exception.ts';
 
 const tailBytes = 2_000;
 /** In an exit's `lastWords`, the released excerpt is what follows this. Any other part of the log may come before it. */
@@ -11,21 +11,22 @@ const maxExceptionLines = 200;
 /** Includes the source line that Node.js quotes. */
 const linesAboveException = 2;
 
+/** Releases did not read Python's exception groups, and took the last frame of the log as the innermost one of a traceback. */
+export function findReleasedException(lines: readonly string[]): FatalException | undefined {
+  const exception = findFatalException(lines, { readsGroups: false });
+  if (exception?.runtime !== 'python') return exception;
+  return { ...exception, frames: pythonFrames(lines.slice(exception.start)).toReversed() };
+}
+
 /** The end of a log. If that lacks a part of the fatal exception, the whole exception comes before it. */
 export function releasedExcerpt(log: string): string {
   const end = reportAndTail(log);
   const lines = log.trimEnd().split(/\r?\n/);
-  const start = findFatalException(lines)?.start;
+  const start = findReleasedException(lines)?.start;
   if (start === undefined || lines.slice(start).join('\r\n').length <= tailBytes) return end;
   const exception = lines.slice(Math.max(0, start - linesAboveException)).map((line) => line.slice(0, 500));
   exception.splice(maxExceptionLines / 2, Math.max(0, exception.length - maxExceptionLines));
   return exception.join('\n') + exceptionSeparator + end;
-}
-
-/** The lines of a {@link releasedExcerpt} in which to look for the exception, and the end of the log. */
-export function excerptParts(excerpt: string): { readonly lines: readonly string[]; readonly end: string } {
-  const [first = '', end = first] = excerpt.split(exceptionSeparator);
-  return { lines: first.split(/\r?\n/), end };
 }
 
 /** A long crash report has its reason at the top, so that is kept too. */
