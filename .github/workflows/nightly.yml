@@ -53,3 +53,30 @@ jobs:
       - run: npm ci
       - run: npm run --silent bench:verdicts
       - run: npm run --silent bench:laps
+
+  linux-suites:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    # The known differences are those of the suites that Debian 12 ships.
+    container:
+      image: node:24-bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v7
+      - run: apt-get update && apt-get install -y musl-tools golang-go libpython3.11-testsuite iproute2
+      - run: npm ci
+      - run: npm run --silent bench:linux
+
+  # Some runs start the simulator's container, so this job runs directly on the runner, which has Docker, Go, Java and Python.
+  repeating:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: sudo apt-get update && sudo apt-get install -y musl-tools
+      - run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: npm ci
+      - run: npm run --silent bench:repeating

@@ -119,7 +119,7 @@ describe('house rules', () => {
     ['harness/simulator/x.ts', 'harness/environments/local/provider.ts'],
     ['harness/plan/x.ts', 'harness/cli/command-line.ts'],
     ['reports/x.ts', 'harness/plan/plan-test.ts'],
-    ['harness/library.ts', 'harness/bench/harness-bench.ts'],
+    ['harness/library.ts', 'harness/bench/repeating/main.ts'],
   ])('%s may not import %s', (file, target) => {
     expect(goesDown(file, target)).toBe(false);
   });

@@ -1,5 +1,4 @@
-// A node that runs as a local process on the loopback interface, without link proxies, for
-// benchmarks and for tests of the real server.
+// A node that runs as a local process on the loopback interface, without link proxies, for tests of the real server.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdir, open, readFile, rm } from 'node:fs/promises';
