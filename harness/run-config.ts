@@ -1,12 +1,9 @@
 // What the library's `run` does: a test in this process, or in the command line's if it needs the simulator.
 
-import type { Environment } from './api/environment.ts';
 import type { RunOptions } from './api/run.ts';
 import { untestedProjectWarning } from './campaigns/gate/untested-project.ts';
-import { writeReports } from './check/write-reports.ts';
-import { runTest } from './controller/run-test.ts';
+import { executeTest, saveReports } from './campaigns/runner/execute-test.ts';
 import type { TestPlan } from './controller/state/test-plan.ts';
-import { survivingErrors } from './controller/state/uncaught-errors.ts';
 import { EnvironmentError } from './core/errors.ts';
 import { rememberStart } from './core/started-here.ts';
 import { requireCurrentBuild } from './loaded-build.ts';
@@ -52,7 +49,7 @@ export async function runConfig(config: TestConfig, options: RunOptions): Promis
   }
 }
 
-function runHere(
+async function runHere(
   { verbose }: TestConfig,
   plan: TestPlan,
   warnings: readonly string[],
@@ -61,15 +58,10 @@ function runHere(
   const display = verbose === true ? progress(plan.summary, process.stderr, true) : undefined;
   const observer = display === undefined ? options.observer : { ...display, ...options.observer };
   for (const warning of warnings) observer?.note?.(warning);
-  let environment: Environment | undefined;
-  const onEnvironment = (up: Environment) => {
-    environment = up;
-    options.onEnvironment?.(up);
-  };
-  return survivingErrors({ hasUserCode: true, abandon: () => environment?.abandon() }, async (uncaught) => {
-    const runOptions = { ...options, ...(observer && { observer }), onEnvironment, uncaught };
-    const { run, directory } = await runTest(plan, runOptions).finally(() => display?.end());
-    await writeReports(run, directory, (text) => observer?.note?.(text));
-    return { run, folder: directory.path };
-  });
+  const runOptions = { ...options, ...(observer && { observer }), hasUserCode: true };
+  const { run, directory } = await executeTest(plan, runOptions, (finished) => {
+    display?.end();
+    return saveReports(finished, (text) => observer?.note?.(text));
+  }).finally(() => display?.end());
+  return { run, folder: directory.path };
 }

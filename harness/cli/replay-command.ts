@@ -6,8 +6,7 @@ import { isRunPath, readTrial, trialFile, trialFileOf, writeTrial } from '../cam
 import { isSameRun, planReplay, whyInconclusive } from '../campaigns/fuzz/register/trial/replay-trial.ts';
 import { resultOf } from '../campaigns/fuzz/register/trial/run-trial.ts';
 import { cannotDebug, replayRun } from '../campaigns/replay/replay-run.ts';
-import { writeReports } from '../check/write-reports.ts';
-import { runTest } from '../controller/run-test.ts';
+import { executeTest, saveReports } from '../campaigns/runner/execute-test.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../core/exit-codes.ts';
 import { watchSimulatedNodes } from '../core/stuck-code/watch-stuck-code.ts';
@@ -24,15 +23,11 @@ export async function replayCommand({ trial: given, out, system, debug }: Replay
     throw new UsageError(`--system ${system}: ${given} is a trial of the built-in register; remove --system`);
   const kept = await readTrial(path);
   const watched = planReplay(kept, out);
-  const { plan } = watched;
-  const { run, directory } = await runTest({
-    ...plan,
-    summary: { ...plan.summary, command: `faultline replay ${path}` },
-  });
+  const plan = { ...watched.plan, summary: { ...watched.plan.summary, command: `faultline replay ${path}` } };
+  const { run, directory } = await executeTest(plan, { hasUserCode: false }, saveReports);
   const { findings, digest } = resultOf(kept.trial, watched, run);
   // So that `why` and `keep` take this run too.
   await writeTrial(join(directory.path, trialFile), kept);
-  await writeReports(run, directory, (text) => process.stderr.write(`${text}\n`));
   const say = (text: string) => void process.stdout.write(`${text}\n`);
   for (const { kind, summary } of findings) say(`${kind}: ${summary}`);
   const doubt = whyInconclusive(kept, run.history);

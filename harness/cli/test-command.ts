@@ -2,11 +2,14 @@
 
 import { basename } from 'node:path';
 import { resultsJson } from '../../reports/files/results-json.ts';
+import {
+  type ExecuteOptions,
+  executeTest,
+  type FinishedRun,
+  saveReports,
+} from '../campaigns/runner/execute-test.ts';
 import { withNodeEvidence } from '../check/with-node-evidence.ts';
-import { writeReports } from '../check/write-reports.ts';
-import { runTest } from '../controller/run-test.ts';
-import type { RunOptions } from '../controller/state/run-state.ts';
-import { survivingErrors, type UncaughtErrors } from '../controller/state/uncaught-errors.ts';
+import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import type { Environment } from '../core/environment.ts';
 import { AdapterError, UsageError } from '../core/errors.ts';
@@ -78,6 +81,16 @@ export async function testCommand(
       // A gate tries each of its tests again where that was asked for.
       repeats: place.name === undefined,
     });
+  return runInProcess(plan, args, relay);
+}
+
+/** `faultline test` also runs inside the Linux simulator, as the controller of a simulated store. */
+async function runInProcess(
+  plan: TestPlan,
+  args: TestArguments,
+  relay?: (text: string) => void,
+): Promise<number> {
+  const inside = simulationDirectory();
   const display = displayOf(plan.summary, args, relay);
   let environment: Environment | undefined;
   const interruption = onInterrupt(
@@ -87,25 +100,25 @@ export async function testCommand(
   const hasUserCode = isSystemFile(args.system);
   // The Linux simulator has its own watchdog.
   const watch = hasUserCode && inside === undefined ? watchUserCode : () => {};
-  const work = async (uncaught: UncaughtErrors) => {
-    const options: RunOptions = {
-      observer: {
-        ...display,
-        stage(name) {
-          watch(name);
-          display.stage?.(name);
-        },
+  const options: ExecuteOptions = {
+    hasUserCode,
+    observer: {
+      ...display,
+      stage(name) {
+        watch(name);
+        display.stage?.(name);
       },
-      signal: interruption.signal,
-      uncaught,
-      onEnvironment: (up) => {
-        environment = up;
-      },
-    };
-    const { run, directory } = await runTest(plan, options, (state) => {
+    },
+    signal: interruption.signal,
+    onEnvironment(up) {
+      environment = up;
+    },
+    onOpen(state) {
       if (plan.environment.epochMs !== undefined && inside === undefined)
         convictStuckNodes(state, display, args.json);
-    });
+    },
+  };
+  const finish = async ({ run, directory }: FinishedRun): Promise<number> => {
     display.end();
     // The recording is checked outside.
     if (inside !== undefined) {
@@ -113,7 +126,7 @@ export async function testCommand(
       return exitCodeOf(run.verdict.conclusion);
     }
     if (run.verdict.conclusion === 'violation') noteViolation();
-    await writeReports(run, directory, (text) => process.stderr.write(`${text}\n`));
+    await saveReports({ run, directory });
     if (args.json) printJson(resultsJson(run, locationOf(directory.path)));
     else {
       const isLatest = args.out === defaults.out;
@@ -127,7 +140,7 @@ export async function testCommand(
     return exitCodeOf(run.verdict.conclusion, interruption.by());
   };
   try {
-    return await survivingErrors({ hasUserCode, abandon: () => environment?.abandon() }, work);
+    return await executeTest(plan, options, finish);
   } catch (error) {
     const file = basename(args.system ?? '');
     const printed = inside === undefined ? undefined : describeAdapterOutput(adapterOutput(plan.maskSecrets));

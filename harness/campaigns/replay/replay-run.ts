@@ -4,8 +4,6 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { reportLink } from '../../../reports/text/report-link.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
-import { writeReports } from '../../check/write-reports.ts';
-import { runTest } from '../../controller/run-test.ts';
 import { UsageError } from '../../core/errors.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../core/exit-codes.ts';
 import { version } from '../../core/version.ts';
@@ -16,6 +14,7 @@ import { readSavedRun } from '../../run-directory/read-run.ts';
 import { hasReport } from '../../run-directory/result-location.ts';
 import { linuxSimulator } from '../../simulator/provider.ts';
 import { lacksRaftEvents } from '../released/replay/node-log.ts';
+import { executeTest, saveReports } from '../runner/execute-test.ts';
 import { trustedConfig } from './trusted-config.ts';
 
 interface ReplayOptions {
@@ -56,8 +55,7 @@ export async function replayRun(
       `${directory} was recorded by ${recorder}, but this is version ${version()}, so the same seed may produce a different run.`,
     );
   }
-  const { run, directory: again } = await runTest(plan);
-  await writeReports(run, again, (text) => process.stderr.write(`${text}\n`));
+  const { run, directory: again } = await executeTest(plan, { hasUserCode: false }, saveReports);
   const differences = await differencesOf(directory, again.path, saved.partial);
   say(run.verdict.sentence);
   for (const { file, what } of differences) say(`${file}: ${what}`);

@@ -3,10 +3,8 @@
 import { conclusionOf } from '../../../checkers/checklist.ts';
 import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
 import { writeReports } from '../../check/write-reports.ts';
-import { runTest } from '../../controller/run-test.ts';
 import { overload } from '../../controller/state/overload-note.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
-import { survivingErrors } from '../../controller/state/uncaught-errors.ts';
 import { defined } from '../../core/defined.ts';
 import type { Environment } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
@@ -15,6 +13,7 @@ import { planTest } from '../../plan/plan-test.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { withoutMutantGoal } from '../../verdict/run-checklist.ts';
+import { executeTest } from '../runner/execute-test.ts';
 import { watchCpuUsage } from './cpu-usage.ts';
 import { faultRounds, totalDurationMs } from './fault-rounds.ts';
 import { loadScript, loadWorkload, measureLoad, threadsOf } from './load.ts';
@@ -52,21 +51,12 @@ export async function runExperiment(
     if (!(error instanceof UsageError)) throw error;
     return refused(experiment.name, withoutFlags(error.message));
   }
-  let environment: Environment | undefined;
   const isSimulated = traitsOf(plan.environment.name).hasVirtualTime;
   const stopWatchingCpu = experiment.load === undefined || isSimulated ? undefined : watchCpuUsage();
-  const { run, directory } = await survivingErrors(
-    { hasUserCode: isSystemFile(setting.system), abandon: () => environment?.abandon() },
-    (uncaught) =>
-      runTest(plan, {
-        signal: options.signal,
-        uncaught,
-        onEnvironment: (up) => {
-          environment = up;
-          options.onEnvironment(up);
-        },
-      }),
-  );
+  const { signal, onEnvironment } = options;
+  const runOptions = { signal, onEnvironment, hasUserCode: isSystemFile(setting.system) };
+  // The reports are written after the measurement, so that they do not count as load.
+  const { run, directory } = await executeTest(plan, runOptions, async (finished) => finished);
   const cpuUsage = stopWatchingCpu?.();
   const tooBusy = experiment.load === undefined && !isSimulated ? overload() : undefined;
   // Some environments find out only at run time that they cannot inject the fault.
