@@ -1,6 +1,7 @@
 // Names a crash by its kind of error and its place in the store's code, such as `SyntaxError in load (log.js:12)`. Pure.
 
 import type { FatalException, LoggedFrame } from './fatal-exception.ts';
+import { parseGoFrames, removeImportPath } from './go-frames.ts';
 import { isApplicationFrame } from './library-frames.ts';
 import { isInBundle, placeInBundle, registerDirectory } from './register-frames.ts';
 
@@ -17,7 +18,7 @@ export function crashPlace(
   lines: readonly string[],
 ): string | undefined {
   const isPanic = exception === undefined && reason.startsWith('panic: ');
-  const frames = exception?.frames ?? (isPanic ? goFrames(lines) : []);
+  const frames = exception?.frames ?? (isPanic ? findPanickedStack(lines) : []);
   const frame = frames.find((each) => isApplicationFrame(each) && !failingHelper.test(each.function));
   if (frame?.file === undefined) return undefined;
   const type = isPanic
@@ -37,15 +38,11 @@ export function registerPlace(reason: string, frame: Required<LoggedFrame>): str
   return `${type} in ${frame.function} (${frame.file.slice(registerDirectory.length)})`;
 }
 
-/** The stack of the goroutine that panicked, in which each function is followed by its file. */
-function goFrames(lines: readonly string[]): readonly LoggedFrame[] {
+/** The stack of the goroutine that panicked. */
+function findPanickedStack(lines: readonly string[]): readonly LoggedFrame[] {
   const report = lines.slice(lines.findLastIndex((line) => line.startsWith('panic: '))).join('\n');
   const [, stack = ''] = report.split(/^goroutine \d+ .*$/m);
-  return [...stack.matchAll(/^(?:\S*\/)?([^\s/]+)\([^()]*\)\n\s+(\S+):(\d+)/gm)].map(
-    ([, name = '', file = '', line]) => ({
-      function: name,
-      file,
-      line: Number(line),
-    }),
-  );
+  return parseGoFrames(stack.split('\n'))
+    .filter(({ file }) => file !== undefined)
+    .map((frame) => ({ ...frame, function: removeImportPath(frame.function) }));
 }

@@ -1,6 +1,7 @@
 // Recognizes the reports that runtimes print when a process crashes, and extracts the reason. Pure.
 
 import { type FatalException, type LoggedFrame, pythonFrames } from './fatal-exception.ts';
+import { parseGoFrames, removeImportPath } from './go-frames.ts';
 
 export interface CrashReport {
   /** The index of the report's first line. */
@@ -29,7 +30,10 @@ const formats: readonly Format[] = [
     marker: /\bpanicked at /,
     reason: (line, rest) => (line.endsWith(':') ? withNextLine(line, rest) : line),
   },
-  { marker: /^(?:panic|fatal error): /, reason: (line, rest) => withFrames(line, goFrames(rest)) },
+  {
+    marker: /^(?:panic|fatal error): /,
+    reason: (line, rest) => withFrames(line, goPlaces(rest).slice(0, 1)),
+  },
   { marker: /^terminate called after /, reason: cppReason },
   { marker: /ERROR: \w+Sanitizer/, reason: sanitizerReason },
   // glibc's heap and stack checks
@@ -116,11 +120,12 @@ function captures(lines: readonly string[], pattern: RegExp): readonly string[] 
   return lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
 }
 
-/** The innermost function outside the runtime and the common loggers. */
-function goFrames(lines: readonly string[]): readonly string[] {
+/** The functions outside the runtime and the common loggers. */
+function goPlaces(lines: readonly string[]): readonly string[] {
   const isLibrary = /^(?:panic$|runtime\.|internal\/|log\.|go\.uber\.org\/zap)|\/(?:logrus|capnslog)\./;
-  const names = captures(lines, /^(\S+)\([^()]*\)$/).filter((name) => !isLibrary.test(name));
-  return names.slice(0, 1).map((name) => name.slice(name.lastIndexOf('/') + 1));
+  return parseGoFrames(lines).flatMap(({ function: name }) =>
+    isLibrary.test(name) ? [] : removeImportPath(name),
+  );
 }
 
 function pythonPlaces(lines: readonly string[]): readonly string[] {

@@ -1,6 +1,7 @@
 // Finds every exception with a stack in a piece of a log, whether or not the process survived it. Pure.
 
-import { type FatalException, findFatalException, frameLine, type LoggedFrame } from './fatal-exception.ts';
+import { type FatalException, findFatalException, frameLine } from './fatal-exception.ts';
+import { parseGoFrames } from './go-frames.ts';
 
 export interface ParsedException extends Omit<FatalException, 'runtime'> {
   readonly runtime: FatalException['runtime'] | 'go' | 'php' | 'ruby';
@@ -118,13 +119,7 @@ function stringsIn(line: string): readonly string[] {
 function goPanic(lines: readonly string[], marked: number): ParsedException | undefined {
   const start = lines.findLastIndex((line, i) => i < marked && /\bpanic\b/i.test(line));
   const message = lines[start]?.replace(/^.*?\bpanic(?: serving \S+| recovered)?:? */i, 'panic: ');
-  const frames = lines.flatMap((text, i): readonly LoggedFrame[] => {
-    const [, file, line] = /^\t(\S+\.go):(\d+)/.exec(text) ?? [];
-    const name = lines[i - 1]?.replace(/\([^()]*\)$/, '') ?? '';
-    return file === undefined || name.startsWith('created by ')
-      ? []
-      : [{ function: name, file, line: Number(line) }];
-  });
+  const frames = parseGoFrames(lines).filter(({ file }) => file?.endsWith('.go'));
   // The frames above the panic belong to the function that recovered.
   const raised = frames.slice(frames.findLastIndex((frame) => frame.function === 'panic') + 1);
   return message === undefined ? undefined : { runtime: 'go', start, message, frames: raised };
