@@ -1,4 +1,4 @@
-// Writes an op as a line of JSON, and reads the fields that are objects.
+// Writes an op as a line of JSON, and reads its `found` field.
 
 import { canonicalJson, type Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
@@ -30,18 +30,6 @@ function errorText({ code, message }: OpError): string {
 }
 
 type Members = { readonly [name: string]: Json };
-
-/** Parses an op's `error` field, which other tools write as a string. Throws a FormatError. */
-export function errorOf(error: Json): OpError {
-  if (typeof error === 'string') return { code: error };
-  const members = exactMembers(error, ['code', 'message']);
-  if (members !== undefined && typeof members['code'] === 'string') {
-    const { code, message } = members;
-    if (message === undefined) return { code };
-    if (typeof message === 'string') return { code, message };
-  }
-  throw fieldError('error', error, '{"code": a string, "message": a string or absent}, or a string');
-}
 
 /** Parses an op's `found` field. Throws a FormatError. */
 export function foundOf(found: Json): { readonly value?: Json } {
