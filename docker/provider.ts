@@ -4,6 +4,7 @@
 
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { errorMessage } from '../checkers/error-message.ts';
 import { Ledger, runMark } from '../harness/core/clean-up/ledger.ts';
 import { defined } from '../harness/core/defined.ts';
 import type { Environment, EnvironmentProvider, NodeSoftware } from '../harness/core/environment.ts';
@@ -157,7 +158,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     return environment;
   } catch (error) {
     await environment[Symbol.asyncDispose]().catch((failure: unknown) => {
-      note(`could not remove everything: ${failure instanceof Error ? failure.message : String(failure)}`);
+      note(`could not remove everything: ${errorMessage(failure)}`);
     });
     throw error;
   }

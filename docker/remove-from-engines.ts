@@ -1,5 +1,6 @@
 // Removes a run from all of its engines, even if one of them is gone.
 
+import { errorMessage } from '../checkers/error-message.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import type { UsedEngine } from './docker-environment.ts';
 import { nameOf } from './engine/hosts.ts';
@@ -27,7 +28,7 @@ export async function removeFromEngines(
   const reasons = [...others, first].flatMap(({ engine }, i) => {
     const end = ends[i];
     if (end?.status !== 'rejected') return [];
-    const reason = end.reason instanceof Error ? end.reason.message : String(end.reason);
+    const reason = errorMessage(end.reason);
     return others.length === 0 ? reason : `${nameOf(engine)} (one of --engines): ${reason}`;
   });
   if (reasons.length > 0)

@@ -1,5 +1,6 @@
 // Turns a user's model into one that the searches can rely on: it has every member, is deterministic, and reports its own bugs.
 
+import { errorMessage } from '../error-message.ts';
 import type { Call, Result } from '../history/operation.ts';
 import { illegal, legal, type Model, type Step } from '../model.ts';
 import { ModelError } from './model-error.ts';
@@ -137,10 +138,7 @@ function checkedSteps(
     returned = model.step(state, call, result);
   } catch (cause) {
     const outcome = result === undefined ? ' with an unknown outcome (result is undefined)' : '';
-    throw new ModelError(
-      `step threw for ${call.f}${outcome}: ${cause instanceof Error ? cause.message : String(cause)}`,
-      { cause },
-    );
+    throw new ModelError(`step threw for ${call.f}${outcome}: ${errorMessage(cause)}`, { cause });
   }
   if (isMutable(state) && model.key(state) !== keyBefore)
     throw new ModelError(

@@ -1,6 +1,7 @@
 // Appends ops to the columns of a history and checks its rules: one open operation per process, an invocation before each
 // completion, times that never decrease, and values that are JSON.
 
+import { errorMessage } from '../error-message.ts';
 import { canonicalJson, type Json } from '../json.ts';
 import { ABSENT, type Columns, copyOf, emptyColumns, firstOf, INVOKE, NEMESIS, typeCode } from './columns.ts';
 import { isOpField, maxProcess, type Op } from './operation.ts';
@@ -266,6 +267,5 @@ function copyOfExt(index: number, ext: Ext): Ext {
 /** A RangeError means too little memory, not a value that is invalid as JSON. */
 function notJson(index: number, field: string, error: unknown): Error {
   if (error instanceof RangeError) return error;
-  const reason = error instanceof Error ? error.message : String(error);
-  return new HistoryError(index, `${field} is ${reason}; expected JSON`);
+  return new HistoryError(index, `${field} is ${errorMessage(error)}; expected JSON`);
 }

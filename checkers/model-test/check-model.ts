@@ -2,6 +2,7 @@
 // on. Like any test, it can find faults but not prove their absence.
 
 import { type CustomModel, completeModel, withDefaults } from '../custom-model/complete-model.ts';
+import { errorMessage } from '../error-message.ts';
 import type { Call, Result } from '../history/operation.ts';
 import { canonicalJson } from '../json.ts';
 import type { Done, Model, Step } from '../model.ts';
@@ -129,9 +130,7 @@ function guarded<State>(model: Model<State>): Model<State> {
         } catch (error) {
           const call = args.find((one): one is Call => typeof (one as Call | undefined)?.f === 'string');
           const of = call === undefined ? '' : ` of ${callText(call)}`;
-          throw new Thrown(
-            `${String(name)}${of} threw ${error instanceof Error ? error.message : String(error)}`,
-          );
+          throw new Thrown(`${String(name)}${of} threw ${errorMessage(error)}`);
         }
       };
     },

@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { connect, createServer, isIPv4, type Server } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { errorMessage } from '../../checkers/error-message.ts';
 import { type Family, families } from '../../harness/network/firewall/address-family.ts';
 import type { OwnAddresses } from '../../harness/network/firewall/own-namespace.ts';
 import {
@@ -69,7 +70,7 @@ export class Prober {
         const sent = this.#sendOne(address, tokenText({ nonce, number, sentAtMs: monotonicMs() }, bytes));
         sending.push(
           sent.catch((error: unknown) => {
-            errors[nonce] = error instanceof Error ? error.message : String(error);
+            errors[nonce] = errorMessage(error);
           }),
         );
       }

@@ -3,6 +3,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
+import { errorMessage } from '../../checkers/error-message.ts';
 import { Ledger, type LedgerEntry, unsettledEntries } from '../../harness/core/clean-up/ledger.ts';
 import { undoers } from '../clean-up-engines.ts';
 import { undoKind } from '../engine/leftovers.ts';
@@ -26,7 +27,7 @@ async function reap(): Promise<void> {
       await undoAll();
       return;
     } catch (error) {
-      say(error instanceof Error ? error.message : String(error));
+      say(errorMessage(error));
       if (performance.now() - begun > timeoutMs) process.exit(1);
       await sleep(pauseMs);
     }

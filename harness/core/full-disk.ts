@@ -3,6 +3,7 @@
 import { statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
+import { errorMessage } from '../../checkers/error-message.ts';
 
 /** The error of a copy or a rename has its source as `path`, and its target as `dest`. */
 export type DiskError = NodeJS.ErrnoException & { readonly dest?: string | undefined };
@@ -13,7 +14,7 @@ export function isDiskFull(error: unknown): error is DiskError {
 
 /** Why a file of a run or a series could not be written. */
 export function writeErrorText(error: unknown): string {
-  if (!isDiskFull(error)) return error instanceof Error ? error.message : String(error);
+  if (!isDiskFull(error)) return errorMessage(error);
   return `the disk is full (${error.code}); ${advice('--out')}`;
 }
 

@@ -1,5 +1,6 @@
 // What the doctor reports about the Docker engine, and how to get the capabilities that it lacks.
 
+import { errorMessage } from '../../checkers/error-message.ts';
 import { Engine } from '../../docker/engine/engine.ts';
 import { endpointText } from '../../docker/engine/engine-endpoint.ts';
 import type { Capability } from '../core/environment.ts';
@@ -12,7 +13,7 @@ export async function openEngine(): Promise<Engine | string> {
   try {
     return await Engine.open(openTimeoutMs);
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
 }
 

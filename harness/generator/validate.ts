@@ -1,5 +1,6 @@
 // Validates what a generator returns, and reports which rule it broke.
 
+import { errorMessage } from '../../checkers/error-message.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { canonicalJson, type Json } from '../../checkers/json.ts';
 import type { Context, Next, OpGenerator, Planned } from './generator.ts';
@@ -34,8 +35,7 @@ export function updateWith(generator: OpGenerator, context: Context, event: Op):
 }
 
 function thrownIn(what: string, cause: unknown): GeneratorError {
-  const message = cause instanceof Error ? cause.message : String(cause);
-  return new GeneratorError(`the generator threw in ${what}: ${message}`, { cause });
+  return new GeneratorError(`the generator threw in ${what}: ${errorMessage(cause)}`, { cause });
 }
 
 function checkNext(next: Next, context: Context): void {

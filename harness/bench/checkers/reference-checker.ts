@@ -1,6 +1,7 @@
 // Runs a reference checker on the same histories. FAULTLINE_REFERENCE_CHECKER is the path to its binary.
 
 import { execFileSync } from 'node:child_process';
+import { errorMessage } from '../../../checkers/error-message.ts';
 import { median } from '../../../checkers/median.ts';
 
 /** The path of the reference checker; undefined if there is none. Scripts may set the variable to an empty string. */
@@ -35,7 +36,7 @@ export function runReference(
       ...(megabytes === undefined ? {} : { megabytes }),
     };
   } catch (error) {
-    const text = error instanceof Error ? error.message : String(error);
+    const text = errorMessage(error);
     return { verdict: `failed: ${text.split('\n')[0] ?? ''}` };
   }
 }

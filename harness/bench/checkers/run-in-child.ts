@@ -1,6 +1,7 @@
 // Runs measurements of a benchmark in separate processes, so that none is affected by an earlier one.
 
 import { execFileSync } from 'node:child_process';
+import { errorMessage } from '../../../checkers/error-message.ts';
 
 /** The JSON output of the program with these arguments, or the error message as a string. */
 export function runInChild(
@@ -14,6 +15,6 @@ export function runInChild(
       execFileSync(process.execPath, all, { encoding: 'utf8', env: { ...process.env, ...env } }),
     );
   } catch (error) {
-    return String(error instanceof Error ? error.message : error).split('\n')[0] ?? '';
+    return errorMessage(error).split('\n')[0] ?? '';
   }
 }

@@ -2,6 +2,7 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { errorMessage } from '../../../checkers/error-message.ts';
 import { EnvironmentError, UsageError } from '../errors.ts';
 import {
   eventually,
@@ -120,7 +121,7 @@ async function cleanRun(
       if (what !== undefined) removed.push(what);
       await ledger.settle(entry.id);
     } catch (error) {
-      left.push({ what: entry.what, why: error instanceof Error ? error.message : String(error) });
+      left.push({ what: entry.what, why: errorMessage(error) });
     }
   }
   if (left.length > 0) return { directory, state: 'dirty', removed, left };

@@ -3,6 +3,7 @@
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import * as v from 'valibot';
+import { errorMessage } from '../../../checkers/error-message.ts';
 import { parseJson } from '../../../checkers/json.ts';
 import { EnvironmentError } from '../errors.ts';
 
@@ -30,7 +31,7 @@ export async function replyTo(line: string, handle: (ask: never) => Promise<unkn
   try {
     return jsonLine({ id, result: (await handle(ask)) ?? null });
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = errorMessage(error);
     // JSON.stringify omits `node` if it is undefined.
     return jsonLine({
       id,
