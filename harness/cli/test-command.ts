@@ -12,6 +12,7 @@ import { withNodeEvidence } from '../check/with-node-evidence.ts';
 import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import type { Environment } from '../core/environment.ts';
+import { simulatesInProcess } from '../core/environment-traits.ts';
 import { AdapterError, UsageError } from '../core/errors.ts';
 import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { noteViolation } from '../core/process/exit-guard.ts';
@@ -114,7 +115,7 @@ async function runInProcess(
       environment = up;
     },
     onOpen(state) {
-      if (plan.environment.epochMs !== undefined && inside === undefined)
+      if (simulatesInProcess(plan.environment) && inside === undefined)
         convictStuckNodes(state, display, args.json);
     },
   };

@@ -1,6 +1,8 @@
 // What each environment guarantees. Saved runs, gates and scorecards hold only an environment's name, so the traits are
 // declared by name.
 
+import type { EnvironmentProvider } from './environment.ts';
+
 export interface EnvironmentTraits {
   /** A test's seed reproduces its run byte for byte. */
   readonly isDeterministic: boolean;
@@ -27,4 +29,12 @@ export type EnvironmentName = keyof typeof traits;
 /** An unknown environment, such as a library user's or the `none` of an imported history, guarantees nothing. */
 export function traitsOf(environment: string): EnvironmentTraits {
   return Object.hasOwn(traits, environment) ? traits[environment as EnvironmentName] : remote;
+}
+
+/**
+ * Whether the nodes are objects in this process that run in virtual time, as in the built-in register's simulator. Such nodes make no
+ * system calls, and their run must not depend on the real clock. The Linux simulator is named `sim` too, so the name does not tell.
+ */
+export function simulatesInProcess({ epochMs }: Pick<EnvironmentProvider, 'epochMs'>): boolean {
+  return epochMs !== undefined;
 }

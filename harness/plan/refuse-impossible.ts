@@ -2,6 +2,7 @@
 
 import type { SystemEntry } from '../../cluster/systems/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
+import { simulatesInProcess } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { usesLocalhostPorts } from '../core/localhost-routes.ts';
 import { rareCodeTarget } from '../core/rare-code.ts';
@@ -58,7 +59,7 @@ function* obstacles(planned: Planned) {
   if (keep && notKept !== undefined) yield `--keep is not possible with --env ${name}: ${notKept}`;
   const builtIn = faults.filter((fault) => system.faults[fault] === undefined);
   for (const fault of builtIn) {
-    if (environment.epochMs !== undefined && faultNeeds(fault).some((need) => whyNoSyscallFault(need)))
+    if (simulatesInProcess(environment) && faultNeeds(fault).some((need) => whyNoSyscallFault(need)))
       yield `--nemesis: ${fault} is not possible for the built-in register, whose simulated nodes make no system calls; name another store with --system`;
     const excluded = attached === undefined ? undefined : whyExcluded(fault);
     const reason =

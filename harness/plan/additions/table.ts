@@ -5,6 +5,7 @@
 
 import { actions } from '../../../checkers/actions/steps.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
+import { simulatesInProcess } from '../../core/environment-traits.ts';
 import { findVersion, pinnedVersions } from '../../core/pinned-versions.ts';
 import type { System } from '../../core/system.ts';
 import type { AdditionName, PlannedAdditions, TestVersion } from '../../facts/additions.ts';
@@ -34,7 +35,7 @@ export interface Addition {
 }
 
 /** The built-in register's simulator replays stored runs event by event, so nothing can be added to them. */
-const mayGrow = ({ environment }: Test): boolean => environment.epochMs === undefined;
+const mayGrow = ({ environment }: Test): boolean => !simulatesInProcess(environment);
 const isSimulatedStore = ({ environment }: Test): boolean => environment.simulatesController === true;
 const canDelete = ({ system, workload }: Test): boolean =>
   system.deletesRegisters === true && workload.canDelete === true;
