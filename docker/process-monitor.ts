@@ -2,9 +2,9 @@
 
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isPlainStop } from '../harness/core/crash-logs/exit-kind.ts';
+import { crashExcerpt, crashReportBytes } from '../harness/core/crash-logs/process-log.ts';
 import type { NodeName, UnexpectedExit } from '../harness/core/environment.ts';
-import { isPlainStop } from '../harness/core/process/exit-kind.ts';
-import { crashExcerpt, crashReportBytes } from '../harness/core/process/process-log.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
 import { outOfMemoryKills } from './machines/cgroup.ts';
 import type { Machine } from './machines/machine.ts';

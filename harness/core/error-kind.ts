@@ -1,6 +1,6 @@
 // Tells which error messages are the same error.
 
-import { stableLine } from './process/crash-site.ts';
+import { stableLine } from './crash-logs/crash-site.ts';
 
 /** The error without its IDs, tokens and addresses. An HTTP status stays, since it may be all that tells two errors apart. */
 export function kindOfError(text: string, nodes: readonly string[] = []): string {

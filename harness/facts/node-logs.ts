@@ -1,7 +1,7 @@
 // What a run keeps of its nodes' logs.
 
+import { stableLine } from '../core/crash-logs/crash-site.ts';
 import type { Command } from '../core/environment.ts';
-import { stableLine } from '../core/process/crash-site.ts';
 
 /** What a node had logged when a fault gave it a reason to panic. */
 export interface LogMark {

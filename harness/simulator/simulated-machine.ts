@@ -6,6 +6,8 @@ import { isIP } from 'node:net';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { isPlainStop } from '../core/crash-logs/exit-kind.ts';
+import { crashLog } from '../core/crash-logs/process-log.ts';
 import { defined } from '../core/defined.ts';
 import type {
   Address,
@@ -23,9 +25,7 @@ import { EnvironmentError } from '../core/errors.ts';
 import { stopSettings } from '../core/images/image-config.ts';
 import type { NodeContainer } from '../core/images/node-container.ts';
 import { commandError } from '../core/process/command-error.ts';
-import { isPlainStop } from '../core/process/exit-kind.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../core/process/os-process.ts';
-import { crashLog } from '../core/process/process-log.ts';
 import { bundledScriptPath } from '../core/process/script-path.ts';
 import { signalProcesses } from '../core/process/signal-processes.ts';
 import { type GroupLeader, spawnGroup } from '../core/process/spawn-group.ts';

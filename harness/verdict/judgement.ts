@@ -14,7 +14,7 @@ import { outageWords } from '../../checkers/coverage/outages.ts';
 import { uncheckedWords } from '../../checkers/evidence/evidence.ts';
 import { distinctEvents, type ExcusedEvent } from '../../checkers/excused-event.ts';
 import { type ItemEvidence, noEvidence } from '../../checkers/item-evidence.ts';
-import { stableLine } from '../core/process/crash-site.ts';
+import { stableLine } from '../core/crash-logs/crash-site.ts';
 import type { Ruling } from './excuses/excuses.ts';
 import { tolerated } from './excuses/listed-excuses.ts';
 import { idleReadsCheck, majorityCheck } from './signatures.ts';

@@ -2,7 +2,7 @@
 
 import { actions, stepPrefixes } from '../../checkers/actions/steps.ts';
 import type { WatchEvidence } from '../../checkers/counterexample.ts';
-import { stableLine } from '../core/process/crash-site.ts';
+import { stableLine } from '../core/crash-logs/crash-site.ts';
 import { matchingSignatures } from '../core/released/bundle-signatures.ts';
 import { assertionPrefix } from '../facts/assertions.ts';
 

@@ -4,7 +4,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import * as v from 'valibot';
 import { parseJson } from '../../../checkers/json.ts';
-import { errorLine } from '../../../harness/core/process/process-log.ts';
+import { errorLine } from '../../../harness/core/crash-logs/process-log.ts';
 import { jsonLine } from '../../../harness/core/process/request-channel.ts';
 import type { StoreCall } from '../adapter.ts';
 import { RefusedError, ResultError } from './call-results.ts';

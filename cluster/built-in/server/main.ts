@@ -1,6 +1,6 @@
 // The node's process entry point: arguments, signals, exit code and stderr.
 
-import { withSourceLocations } from '../../../harness/core/process/source-locations.ts';
+import { withSourceLocations } from '../../../harness/core/crash-logs/source-locations.ts';
 import { fatalLine, type ProcessWorld, runNode } from './host-process.ts';
 import { realHost } from './real-host/real-host.ts';
 

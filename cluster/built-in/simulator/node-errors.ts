@@ -1,6 +1,6 @@
 // Describes the errors that come from a simulated node.
 
-import { registerNodePlace } from '../../../harness/core/process/register-node-place.ts';
+import { registerNodePlace } from '../../../harness/core/crash-logs/register-node-place.ts';
 
 /** The first line of a stack, and its place in the node's sources if it has one. */
 export function summarizeStack(stack: string): string {

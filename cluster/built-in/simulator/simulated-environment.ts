@@ -4,9 +4,9 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HttpTransport } from '../../../harness/api/http-transport.ts';
+import { withSourceLocations } from '../../../harness/core/crash-logs/source-locations.ts';
 import type { Capability, Environment, EnvironmentProvider } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
-import { withSourceLocations } from '../../../harness/core/process/source-locations.ts';
 import { whyNoSyscallFault } from '../../../harness/core/syscall-faults.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { runMutant } from '../mutants/run-mutant.ts';

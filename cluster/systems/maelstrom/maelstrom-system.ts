@@ -2,9 +2,9 @@
 
 import { dirname } from 'node:path';
 import { parseJson } from '../../../checkers/json.ts';
+import { errorLine, logStart } from '../../../harness/core/crash-logs/process-log.ts';
 import type { Node, NodeName } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
-import { errorLine, logStart } from '../../../harness/core/process/process-log.ts';
 import type { Stream } from '../../../harness/core/random.ts';
 import type { System } from '../../../harness/core/system.ts';
 import { systemDefaults } from '../../../harness/core/system-defaults.ts';

@@ -12,7 +12,7 @@ import {
   withViolationsAccepted,
 } from '../../../checkers/checklist.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
-import { stableLine } from '../../core/process/crash-site.ts';
+import { stableLine } from '../../core/crash-logs/crash-site.ts';
 import { completionGoal, harnessGoal, withoutMutantGoal } from '../../verdict/run-checklist.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 

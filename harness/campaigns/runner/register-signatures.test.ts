@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { crashSite, describeCrash } from '../../core/process/crash-site.ts';
+import { crashSite, describeCrash } from '../../core/crash-logs/crash-site.ts';
 import { formerCrashSites } from '../../core/released/former-crash-names.ts';
 import { isKnownViolation } from '../../verdict/signatures.ts';
 import { hasSignature } from './attempt.ts';

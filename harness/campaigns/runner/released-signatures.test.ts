@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { budget, compose } from '../../../checkers/checker.ts';
 import { HistoryBuilder } from '../../../checkers/history/history.ts';
 import { isQuick } from '../../../checkers/sample-size.fixture.ts';
+import { crashCases } from '../../core/crash-logs/crash-cases.fixture.ts';
+import { crashExcerpt } from '../../core/crash-logs/process-log.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { crashCases } from '../../core/process/crash-cases.fixture.ts';
-import { crashExcerpt } from '../../core/process/process-log.ts';
 import { crashChecker } from '../../verdict/checks/crash-checker.fixture.ts';
 import { hasSignature, onePerSignature, violationsOf } from './attempt.ts';
 import { acceptanceOf } from './expected-violations.ts';
@@ -39,7 +39,7 @@ it('accepts only the crashes that had the former signature', async () => {
 
 /** By case, the names that each release's own code gave it, with the releases that gave each. Only add to this file. */
 const table = JSON.parse(
-  readFileSync(new URL('../../core/process/testdata/released-names.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../core/crash-logs/testdata/released-names.json', import.meta.url), 'utf8'),
 ) as Record<string, Record<string, string>>;
 
 it.skipIf(isQuick)('matches every signature that a release gave a crash', async () => {

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { crashSite, describeCrash } from '../../core/process/crash-site.ts';
-import { crashExcerpt } from '../../core/process/process-log.ts';
+import { crashSite, describeCrash } from '../../core/crash-logs/crash-site.ts';
+import { crashExcerpt } from '../../core/crash-logs/process-log.ts';
 import { formerCrashSites } from '../../core/released/former-crash-names.ts';
 import { loggedStack } from './logged-stack.ts';
 
 /** Real output of programs that log an unrelated error before they crash. */
 const recorded = (name: string): string =>
-  readFileSync(new URL(`../../core/process/testdata/crashes/${name}.txt`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../core/crash-logs/testdata/crashes/${name}.txt`, import.meta.url), 'utf8');
 const exit = (log: string) => ({ node: 'n1', code: 1, signal: null, lastWords: crashExcerpt(log) });
 const typeError = "TypeError: Cannot read properties of undefined (reading 'term')";
 

@@ -1,9 +1,9 @@
 // The stack that Node.js, Python or Java printed when it crashed.
 
+import { exceptionOf } from '../../core/crash-logs/crash-site.ts';
+import { type LoggedFrame, pythonFrames } from '../../core/crash-logs/fatal-exception.ts';
+import { isApplicationFrame, isRuntimeFrame } from '../../core/crash-logs/library-frames.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { exceptionOf } from '../../core/process/crash-site.ts';
-import { type LoggedFrame, pythonFrames } from '../../core/process/fatal-exception.ts';
-import { isApplicationFrame, isRuntimeFrame } from '../../core/process/library-frames.ts';
 import type { Frame } from '../../run-directory/explanation.ts';
 import { withSource } from './source-lines.ts';
 

@@ -3,8 +3,8 @@
 import { spawnSync } from 'node:child_process';
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { RunState } from '../../controller/state/run-state.ts';
+import { stoppedSimulation } from '../../core/crash-logs/register-node-place.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { stoppedSimulation } from '../../core/process/register-node-place.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { watchSimulatedNodes } from '../../core/stuck-code/watch-stuck-code.ts';
 import type { Progress } from '../../terminal/progress.ts';

@@ -1,10 +1,10 @@
 // Records every exit that no fault brought about, and acts on it: restarts the node, or ends the run. The table of excuses decides
 // whether an exit is a crash, here as in the final check.
 
+import { crashSite, exceptionOf } from '../../core/crash-logs/crash-site.ts';
+import { fatalErrorOf, hasGivenUp, isPlainStop } from '../../core/crash-logs/exit-kind.ts';
+import { registerFrame } from '../../core/crash-logs/register-frames.ts';
 import type { Node, NodeName, UnexpectedExit } from '../../core/environment.ts';
-import { crashSite, exceptionOf } from '../../core/process/crash-site.ts';
-import { fatalErrorOf, hasGivenUp, isPlainStop } from '../../core/process/exit-kind.ts';
-import { registerFrame } from '../../core/process/register-frames.ts';
 import { formerCrashSites } from '../../core/released/former-crash-names.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../../core/time/clock.ts';

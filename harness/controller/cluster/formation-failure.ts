@@ -1,9 +1,9 @@
 // Explains a cluster that did not form: the line that its nodes keep logging, and a common cause in the local environment.
 
+import { logTail } from '../../core/crash-logs/process-log.ts';
+import { mostRepeatedLine } from '../../core/crash-logs/repeated-line.ts';
 import type { Node } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
-import { logTail } from '../../core/process/process-log.ts';
-import { mostRepeatedLine } from '../../core/process/repeated-line.ts';
 import { announcedAddressAdvice } from '../../verdict/notes/advice.ts';
 import type { TestPlan } from '../state/test-plan.ts';
 import { seeLog } from './start-errors.ts';

@@ -1,8 +1,6 @@
 // Node processes that could not start. These are failures of the machine or the command line, not of the store.
 
 import { dirname } from 'node:path';
-import type { Node, UnexpectedExit } from '../../core/environment.ts';
-import { EnvironmentError } from '../../core/errors.ts';
 import {
   errorExcerpt,
   errorLine,
@@ -10,7 +8,9 @@ import {
   logTail,
   saysPortIsTaken,
   significantLines,
-} from '../../core/process/process-log.ts';
+} from '../../core/crash-logs/process-log.ts';
+import type { Node, UnexpectedExit } from '../../core/environment.ts';
+import { EnvironmentError } from '../../core/errors.ts';
 
 /** The exit codes that a shell, `env` and the dynamic loader use for "not executable" and "not found". */
 const notRun: readonly (number | null)[] = [126, 127];

@@ -7,15 +7,19 @@ import { stripVTControlCharacters } from 'node:util';
 import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { callBegunBy, type FaultBandLike } from '../../../checkers/faults/fault-spans.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
-import type { Node, UnexpectedExit } from '../../core/environment.ts';
-import { exceptionOf } from '../../core/process/crash-site.ts';
-import { type ExceptionText, mayHaveStack, splitExceptions } from '../../core/process/logged-exceptions.ts';
-import { excerptParts } from '../../core/process/process-log.ts';
+import { exceptionOf } from '../../core/crash-logs/crash-site.ts';
+import {
+  type ExceptionText,
+  mayHaveStack,
+  splitExceptions,
+} from '../../core/crash-logs/logged-exceptions.ts';
+import { excerptParts } from '../../core/crash-logs/process-log.ts';
 import {
   type ExceptionReader,
   exceptionKey,
   summarizeException,
-} from '../../core/process/summarize-exception.ts';
+} from '../../core/crash-logs/summarize-exception.ts';
+import type { Node, UnexpectedExit } from '../../core/environment.ts';
 import type { CountedException } from '../../facts/recorded-facts.ts';
 
 const chunkBytes = 1024 * 1024;

@@ -3,10 +3,10 @@
 
 import { awaitRecoveryCall, doubtReason } from '../../../checkers/faults/liveness.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
+import { logTail } from '../../core/crash-logs/process-log.ts';
 import { defined } from '../../core/defined.ts';
 import type { Node } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { logTail } from '../../core/process/process-log.ts';
 import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
 import { crashedReason, type LapSize } from '../../facts/lap-size.ts';
 import type { Tally } from '../../facts/tally.ts';

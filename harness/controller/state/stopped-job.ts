@@ -1,7 +1,7 @@
 // Tells what the signal that interrupted a run did to its other processes. A service manager or a CI runner that stops a job
 // signals all of them at once, and their exits may be seen first.
 
-import { isPlainStop } from '../../core/process/exit-kind.ts';
+import { isPlainStop } from '../../core/crash-logs/exit-kind.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 

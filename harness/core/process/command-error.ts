@@ -1,8 +1,8 @@
 // The failure of a command that ran on a node.
 
+import { errorLine } from '../crash-logs/process-log.ts';
 import type { NodeName } from '../environment.ts';
 import { EnvironmentError } from '../errors.ts';
-import { errorLine } from './process-log.ts';
 
 /** `status` describes how the command failed, such as `exit code 1`. */
 export function commandError(

@@ -1,7 +1,7 @@
 // Up to 0.8.0, a crash of the built-in register was named after a line of a bundle, as in `TypeError in parse (check-BUIckKDi.js:37085)`.
 // No other build has that line, so such a signature stands for its kind of error in its function.
 
-import { bundleName, placeInBundle } from '../process/register-frames.ts';
+import { bundleName, placeInBundle } from '../crash-logs/register-frames.ts';
 
 const inBundle = new RegExp(String.raw`^crash: .* \((?:${bundleName.source}|main\.js):\d+\)$`);
 

@@ -1,7 +1,7 @@
 // The part of a log from which releases named a crash. The names in former-crash-names.ts change if it does.
 
-import { findCrashReport, maxReportGap } from '../process/crash-report.ts';
-import { type FatalException, findFatalException, pythonFrames } from '../process/fatal-exception.ts';
+import { findCrashReport, maxReportGap } from '../crash-logs/crash-report.ts';
+import { type FatalException, findFatalException, pythonFrames } from '../crash-logs/fatal-exception.ts';
 
 const tailBytes = 2_000;
 /** In an exit's `lastWords`, the released excerpt is what follows this. Any other part of the log may come before it. */

@@ -1,7 +1,7 @@
 // The other names that releases gave a crash. Users have stored them in `expectedViolations`.
-// They come from today's parsers, so a change to those must keep every name in harness/core/process/testdata/released-names.json.
+// They come from today's parsers, so a change to those must keep every name in harness/core/crash-logs/testdata/released-names.json.
 
-import { crashPlace } from '../process/crash-place.ts';
+import { crashPlace } from '../crash-logs/crash-place.ts';
 import {
   crashSite,
   describeStatus,
@@ -11,8 +11,8 @@ import {
   type LogLevels,
   logLevels,
   stableLine,
-} from '../process/crash-site.ts';
-import { placeInBundle, registerFrame } from '../process/register-frames.ts';
+} from '../crash-logs/crash-site.ts';
+import { placeInBundle, registerFrame } from '../crash-logs/register-frames.ts';
 import { findReleasedException, releasedExcerptMark } from './crash-excerpt.ts';
 
 type Exit = Parameters<typeof crashSite>[0];

@@ -5,7 +5,7 @@ import { closeSync, writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { workerData } from 'node:worker_threads';
-import { registerNodeCalls } from '../../core/process/register-node-place.ts';
+import { registerNodeCalls } from '../crash-logs/register-node-place.ts';
 import { exitCodes } from '../exit-codes.ts';
 import { type SharedState, stuckNodeEvent } from './watch-stuck-code.ts';
 

@@ -2,13 +2,13 @@
 
 import { dirname } from 'node:path';
 import { markVariable } from '../../core/clean-up/ledger.ts';
+import { logTail } from '../../core/crash-logs/process-log.ts';
 import {
   eventually,
   killGroup,
   liveProcessesInGroup,
   type ProcessIdentity,
 } from '../../core/process/os-process.ts';
-import { logTail } from '../../core/process/process-log.ts';
 import { RequestChannel } from '../../core/process/request-channel.ts';
 import { bundledScriptPath } from '../../core/process/script-path.ts';
 import { type ExitStatus, type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import { type Ledger, markVariable, unsettledEntries } from '../../core/clean-up/ledger.ts';
+import { isPlainStop } from '../../core/crash-logs/exit-kind.ts';
 import type { Capability, Environment, Net, UnexpectedExit } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { likelyLeaders } from '../../core/link-use.ts';
-import { isPlainStop } from '../../core/process/exit-kind.ts';
 import {
   eventually,
   killGroup,

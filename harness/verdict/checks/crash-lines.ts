@@ -1,8 +1,8 @@
 // Tells which log lines belong to a crash, so that a crash is one violation even if `neverLogged` matches its report.
 
+import { findCrashReport } from '../../core/crash-logs/crash-report.ts';
+import { errorLine } from '../../core/crash-logs/process-log.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { findCrashReport } from '../../core/process/crash-report.ts';
-import { errorLine } from '../../core/process/process-log.ts';
 
 /** Loggers often print the reason just before the runtime does. */
 const maxLinesBeforeReport = 3;

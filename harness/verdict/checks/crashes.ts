@@ -4,11 +4,11 @@ import { type CheckResult, distinctViolations } from '../../../checkers/checker.
 import { successfulOperations } from '../../../checkers/coverage/call-coverage.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { crashSite, describeCrash } from '../../core/crash-logs/crash-site.ts';
+import { describeExit } from '../../core/crash-logs/describe-exit.ts';
 import { defined } from '../../core/defined.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { kindOfError } from '../../core/error-kind.ts';
-import { crashSite, describeCrash } from '../../core/process/crash-site.ts';
-import { describeExit } from '../../core/process/describe-exit.ts';
 import { formerCrashNames } from '../../core/released/former-crash-names.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { type JudgedRun, roleOf } from '../excuses/excuse.ts';

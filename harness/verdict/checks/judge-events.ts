@@ -3,7 +3,7 @@
 import { type ExcusedEvent, exceptionText } from '../../../checkers/excused-event.ts';
 import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import { countWriteOnceKeys } from '../../../checkers/objects/register/write-once-keys.ts';
-import { exceptionKey } from '../../core/process/summarize-exception.ts';
+import { exceptionKey } from '../../core/crash-logs/summarize-exception.ts';
 import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
 import type { Ruling } from '../excuses/excuses.ts';
 import {

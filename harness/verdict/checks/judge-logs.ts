@@ -2,8 +2,8 @@
 
 import { type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
 import { type ItemEvidence, oneRun } from '../../../checkers/item-evidence.ts';
+import { stableLine } from '../../core/crash-logs/crash-site.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { stableLine } from '../../core/process/crash-site.ts';
 import { maxLinesPerNode } from '../../facts/node-logs.ts';
 import type { ForbiddenLine, RecordedFacts } from '../../facts/recorded-facts.ts';
 import { afterDiskFault } from '../excuses/exit-excuses.ts';

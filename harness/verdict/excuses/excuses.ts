@@ -2,7 +2,7 @@
 
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import type { RemarkLevel } from '../../../checkers/remark.ts';
-import { exitKind } from '../../core/process/exit-kind.ts';
+import { exitKind } from '../../core/crash-logs/exit-kind.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { endExcuses } from './end-excuses.ts';
 import type { Excuse, JudgedRun, Rule } from './excuse.ts';

@@ -1,7 +1,7 @@
 // The rows of the table of excuses for a process that exits.
 
-import { exceptionOf } from '../../core/process/crash-site.ts';
-import { exitKind, hasGivenUp } from '../../core/process/exit-kind.ts';
+import { exceptionOf } from '../../core/crash-logs/crash-site.ts';
+import { exitKind, hasGivenUp } from '../../core/crash-logs/exit-kind.ts';
 import { failingDiskFaults } from '../../facts/disk-faults.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { type Excuse, has } from './excuse.ts';

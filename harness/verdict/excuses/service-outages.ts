@@ -1,6 +1,6 @@
 // Relates an exit to the times at which the services that its node uses were down.
 
-import { hasGivenUp } from '../../core/process/exit-kind.ts';
+import { hasGivenUp } from '../../core/crash-logs/exit-kind.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import type { Disruption } from '../timeline.ts';
 import type { JudgedRun } from './excuse.ts';

@@ -1,7 +1,7 @@
 // Adds to a trial line of versions up to 0.2.0 what they wrote only in sentences. The patterns are their wording, so they never
 // change.
 
-import { stableLine } from '../../../core/process/crash-site.ts';
+import { stableLine } from '../../../core/crash-logs/crash-site.ts';
 import { reasonOf } from '../../../verdict/verdict-sentence.ts';
 import type { TrialLine, TrialViolation } from '../../fuzz/trial-line.ts';
 

@@ -2,10 +2,11 @@
 
 import { statSync } from 'node:fs';
 import { type Ledger, markVariable } from '../../../core/clean-up/ledger.ts';
+import { isPlainStop } from '../../../core/crash-logs/exit-kind.ts';
+import { crashLog } from '../../../core/crash-logs/process-log.ts';
 import type { NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { acceptsConnections } from '../../../core/process/accepts-connections.ts';
-import { isPlainStop } from '../../../core/process/exit-kind.ts';
 import {
   eventually,
   killGroup,
@@ -16,7 +17,6 @@ import {
   send,
   stateOf,
 } from '../../../core/process/os-process.ts';
-import { crashLog } from '../../../core/process/process-log.ts';
 import { stateAfter } from '../../../core/process/running-node.ts';
 import { signalProcesses } from '../../../core/process/signal-processes.ts';
 import { type GroupLeader, spawnGroup } from '../../../core/process/spawn-group.ts';

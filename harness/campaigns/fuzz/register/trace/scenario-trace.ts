@@ -9,7 +9,7 @@ import { ColumnTrace, type Row } from '../../../../../cluster/built-in/simulator
 import { watchCuts } from '../../../../../cluster/built-in/simulator/trace/watch-cuts.ts';
 import type { World } from '../../../../../cluster/built-in/simulator/world/world.ts';
 import { wrappedText } from '../../../../../reports/text/wrap-text.ts';
-import { errorLine } from '../../../../core/process/process-log.ts';
+import { errorLine } from '../../../../core/crash-logs/process-log.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { runTrial } from '../trial/run-trial.ts';
 import { describeOperation } from './describe-calls.ts';

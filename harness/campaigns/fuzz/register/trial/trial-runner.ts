@@ -3,7 +3,7 @@
 
 import type { Extent } from '../../../../../checkers/coverage/extent.ts';
 import { liveness } from '../../../../../checkers/faults/liveness.ts';
-import { registerNodeCalls, stoppedSimulation } from '../../../../core/process/register-node-place.ts';
+import { registerNodeCalls, stoppedSimulation } from '../../../../core/crash-logs/register-node-place.ts';
 import { scriptPath } from '../../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../../core/workers/worker-pool.ts';
 import type { RunOutcome } from '../../../runner/attempt.ts';
