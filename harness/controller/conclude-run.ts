@@ -4,6 +4,7 @@ import { type Budget, budget, type CheckResult, withMaxPolls } from '../../check
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { HarnessMeasures } from '../api/run.ts';
+import { simulatesInProcess } from '../core/environment-traits.ts';
 import { adds } from '../facts/additions.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { checkRun, judgedRun, type RunChecks } from '../verdict/check-run.ts';
@@ -57,7 +58,7 @@ export async function concludeRun(
     state.seen.control = control;
     checked = await checkRun(history, { ...checks, control }, newBudget());
   }
-  const result = environment.epochMs === undefined ? checked : withoutTimings(checked);
+  const result = simulatesInProcess(environment) ? withoutTimings(checked) : checked;
   return state.finish(history, result, measures, suggestStrongerTest(result, history, checks));
 }
 

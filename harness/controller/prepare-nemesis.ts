@@ -5,6 +5,7 @@ import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { defined } from '../core/defined.ts';
+import { simulatesInProcess } from '../core/environment-traits.ts';
 import { diskTimeoutMs } from '../core/process/lossy-disk.ts';
 import type { Stream } from '../core/random.ts';
 import type { LeaderClaim } from '../core/system.ts';
@@ -22,7 +23,7 @@ import {
 } from '../nemesis/fault-context.ts';
 import { WriteEvidence } from '../nemesis/leaders/write-evidence.ts';
 import type { Nemesis } from '../nemesis/nemesis.ts';
-import { outagesOf } from '../nemesis/outages.ts';
+import { planOutages } from '../nemesis/outages.ts';
 import { nodeStates } from '../nemesis/process/node-states.ts';
 import { noRaftMessages, type RaftMessages } from '../nemesis/raft-messages.ts';
 import { faultBands, makeFault } from '../nemesis/registry.ts';
@@ -94,7 +95,7 @@ export function prepareNemesis(
       stopGraceMs,
     }),
     timeoutMs: interpreterTimeoutMs + (laps?.nemesis.timeoutMs ?? 0) + restartMs + stopGraceMs,
-    schedule: { faults, outages: outagesOf(plan, environment, stream) },
+    schedule: { faults, outages: planOutages(plan, environment, stream) },
     observe(op) {
       if (op.process === 'nemesis' && op.type === 'invoke') callTimeMs = Math.floor(op.time / nanosPerMs);
       writes.observe(op);
@@ -120,7 +121,7 @@ function planSettings(plan: TestPlan): FaultSettings {
     recoveryTimeoutMs: plan.recovery?.timeoutMs,
     isMajorityStallKnown: isKnownViolation(plan.continueAfter ?? [], majorityCheck, majoritySignature),
     trialStallMs: plan.stopOnCrash === true && plan.overtimeMs ? plan.overtimeMs : undefined,
-    replaysStoredRuns: plan.environment.epochMs !== undefined,
+    replaysStoredRuns: simulatesInProcess(plan.environment),
     comparesMembers: true,
   };
 }

@@ -1,9 +1,10 @@
 // Combines several faults into one nemesis, which routes calls, applies timeouts and restores the faults in the right
 // order.
 
+import { errorMessage } from '../../checkers/error-message.ts';
 import { type Timer, withTimeout } from '../core/time/clock.ts';
 import type { FaultOutcome, Nemesis } from './nemesis.ts';
-import { failed, reasonOf, skipped } from './outcomes.ts';
+import { failed, skipped } from './outcomes.ts';
 
 /** A fault, or a nemesis without a schedule. */
 export interface NamedNemesis {
@@ -77,7 +78,7 @@ function oneByOne(nemesis: Nemesis, { timer, timeoutMs, stopGraceMs = 0 }: Compo
       timer,
       limitMs,
       (late) => {
-        const end = work(late).catch((error: unknown) => failed(reasonOf(error)));
+        const end = work(late).catch((error: unknown) => failed(errorMessage(error)));
         const current = { what, end };
         running = current;
         return end.finally(() => {

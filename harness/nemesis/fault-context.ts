@@ -1,5 +1,6 @@
 // All that a fault may know of its run, and touch in it.
 
+import { errorMessage } from '../../checkers/error-message.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { Environment, NodeName } from '../core/environment.ts';
 import { Stream } from '../core/random.ts';
@@ -9,7 +10,7 @@ import type { Conditions } from '../facts/storm-conditions.ts';
 import type { LeaderEvidence } from './leaders/find-leaders.ts';
 import type { Fault, FaultDescription, FaultOutcome } from './nemesis.ts';
 import { type LinkRules, linkRules } from './network/link-rules.ts';
-import { failed, reasonOf } from './outcomes.ts';
+import { failed } from './outcomes.ts';
 import { type NodeStates, nodeStates } from './process/node-states.ts';
 import { noRaftMessages, type RaftMessages } from './raft-messages.ts';
 
@@ -167,6 +168,6 @@ export async function recordIntent(context: FaultContext, intent: Intent): Promi
     await context.run.intend(intent);
     return undefined;
   } catch (error) {
-    return failed(`not started: ${reasonOf(error)}`, { intended: intent.targets });
+    return failed(`not started: ${errorMessage(error)}`, { intended: intent.targets });
   }
 }

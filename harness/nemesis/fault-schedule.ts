@@ -154,7 +154,7 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
     },
     update(_context: Context, event: Op) {
       const followed = afterChange(options, state, event);
-      const isAffected = state.due === undefined || isCompletionOf(options, event);
+      const isAffected = state.due === undefined || completesOwnCall(options, event);
       const next = isAffected ? afterCall(options, followed, event) : followed;
       return next === state ? self : scheduleFrom(options, next);
     },
@@ -165,7 +165,7 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
 function afterCall(options: ScheduleOptions, state: State, event: Op): State {
   const retryAt = event.time + retryDelayNanos(intervalAt(options, event.time));
   const { delays = 0 } = state;
-  if (awaitsCalm(event) && isCompletionOf(options, event) && delays < maxDelays)
+  if (awaitsCalm(event) && completesOwnCall(options, event) && delays < maxDelays)
     return { ...state, isInjected: !state.isInjected, due: retryAt, delays: delays + 1 };
   const after = { ...state, delays: 0, due: event.time + wait(options, state, event.time) };
   if (!state.isInjected) return { ...after, due: Math.max(after.due, state.calmUntil ?? 0) };
@@ -209,7 +209,7 @@ function afterChange(options: ScheduleOptions, state: State, event: Op): State {
     ? { ...state, underway: underway.filter((f) => f !== event.f) }
     : state;
   const calmUntil = event.time + 2 * retryDelayNanos(intervalAt(options, event.time));
-  if (awaitsCalm(event) && !isCompletionOf(options, event) && delays < maxDelays)
+  if (awaitsCalm(event) && !completesOwnCall(options, event) && delays < maxDelays)
     return isInjected
       ? { ...ended, calmUntil }
       : { ...ended, due: Math.max(due, calmUntil), delays: delays + 1 };
@@ -238,7 +238,7 @@ function roundAfter({ left = [], current }: State, { value }: Op): readonly Inje
   ];
 }
 
-function isCompletionOf({ heal, injections }: ScheduleOptions, event: Op): boolean {
+function completesOwnCall({ heal, injections }: ScheduleOptions, event: Op): boolean {
   if (event.process !== 'nemesis' || event.type === 'invoke') return false;
   return event.f === heal.f || injections.some(({ call }) => call.f === event.f);
 }
@@ -261,7 +261,7 @@ function wait(options: ScheduleOptions, state: State, time: number): number {
   const minMs = state.count === 0 && !state.isInjected ? 0 : (options.minWaitMs ?? 0);
   return Math.max(
     minMs * nanosPerMs,
-    Math.round((drawWait(options, state, time) * paceOf(options, state)) / nanosPerMs) * nanosPerMs,
+    Math.round((drawWait(options, state, time) * firstRoundFactor(options, state)) / nanosPerMs) * nanosPerMs,
   );
 }
 
@@ -269,7 +269,7 @@ function wait(options: ScheduleOptions, state: State, time: number): number {
 const cyclesOfFirstRound = 1.5;
 
 /** Only the default interval is shortened for it. */
-function paceOf({ firstRound, isIntervalDefault }: ScheduleOptions, { left = [] }: State): number {
+function firstRoundFactor({ firstRound, isIntervalDefault }: ScheduleOptions, { left = [] }: State): number {
   if (left.length === 0 || firstRound === undefined || isIntervalDefault !== true) return 1;
   return Math.min(1, cyclesOfFirstRound / (firstRound().length - 1));
 }

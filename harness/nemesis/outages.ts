@@ -24,7 +24,7 @@ interface OutagePlan {
 }
 
 /** Undefined if the faults follow their independent schedules. */
-export function outagesOf(
+export function planOutages(
   { maxOutageMs: maxMs = 0, nemesisIntervalMs: intervalMs }: OutagePlan,
   { pendingTimeoutsMs }: Environment,
   stream: Stream,

@@ -28,17 +28,13 @@ export function joinOutcomes(
 ): Pick<FaultOutcome, 'status' | 'reason'> {
   const isSeen = (wanted: FaultOutcome['status']) => outcomes.some(([, { status }]) => status === wanted);
   const status = isSeen('failed') ? 'failed' : isSeen('applied') ? 'applied' : 'skipped';
-  return status === 'applied' ? { status } : { status, reason: reasonsOf(outcomes, status) };
+  return status === 'applied' ? { status } : { status, reason: joinReasons(outcomes, status) };
 }
 
-export function reasonsOf(
+export function joinReasons(
   outcomes: readonly (readonly [NodeName, NodeOutcome])[],
   wanted: FaultOutcome['status'],
 ): string {
   const some = outcomes.filter(([, { status }]) => status === wanted);
   return some.map(([name, { reason }]) => `${name}: ${reason ?? wanted}`).join('; ') || 'no node was chosen';
-}
-
-export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

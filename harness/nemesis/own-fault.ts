@@ -1,14 +1,15 @@
 // A fault defined by the adapter, whose functions inject and heal it on each node.
 
+import { errorMessage } from '../../checkers/error-message.ts';
+import type { SystemFault } from '../api/system.ts';
 import type { Node, NodeName } from '../core/environment.ts';
-import type { SystemFault } from '../core/system.ts';
 import { elapsedMs } from '../core/time/clock.ts';
 import { anySystem, type FaultTraits } from '../facts/fault-traits.ts';
 import { chooseNodes } from './choose-nodes.ts';
 import { callKey, type FaultContext, type FaultType, recordIntent } from './fault-context.ts';
 import { injectionsOn, scheduled } from './fault-schedule.ts';
 import { type Fault, type FaultBand, type FaultOutcome, restoreOrder } from './nemesis.ts';
-import { failed, joinOutcomes, type NodeOutcome, reasonOf } from './outcomes.ts';
+import { failed, joinOutcomes, type NodeOutcome } from './outcomes.ts';
 import { parseTargets, type TargetSpec } from './targets.ts';
 
 const weights = { primaries: 4, one: 2, minority: 1 };
@@ -70,7 +71,7 @@ function partsOf(
       if (!begins) inForce.delete(node.name);
       return { status: 'applied', ms: elapsedMs(timer, begun) };
     } catch (error) {
-      return { status: 'failed', reason: reasonOf(error) };
+      return { status: 'failed', reason: errorMessage(error) };
     }
   }
 

@@ -119,7 +119,7 @@ describe('house rules', () => {
     ['harness/simulator/x.ts', 'harness/environments/local/provider.ts'],
     ['harness/plan/x.ts', 'harness/cli/command-line.ts'],
     ['reports/x.ts', 'harness/plan/plan-test.ts'],
-    ['harness/library.ts', 'harness/bench/harness-bench.ts'],
+    ['harness/library.ts', 'harness/bench/repeating/main.ts'],
   ])('%s may not import %s', (file, target) => {
     expect(goesDown(file, target)).toBe(false);
   });
@@ -206,6 +206,15 @@ describe('house rules', () => {
     const guide = readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8');
     const rows = /^### Release tests\n[^]*?^#/m.exec(guide)?.[0].matchAll(/^\|.*\| `(.+)` \|$/gm) ?? [];
     expect(new Set([...rows].flatMap(([, cell = '']) => cell.split(' ')))).toEqual(new Set(names));
+  });
+
+  it('the reading order fits into an afternoon', () => {
+    const page = readFileSync(join(root, 'ARCHITECTURE.md'), 'utf8');
+    const files = [...page.matchAll(/^\d+\. `([^`]+)`/gm)].map(([, file = '']) => file);
+    const lines = files.flatMap((file) => readFileSync(join(root, file), 'utf8').split('\n'));
+    expect(files).toContain('harness/controller/run-test.ts');
+    expect(files.length).toBeLessThanOrEqual(25);
+    expect(lines.length).toBeLessThanOrEqual(4_500);
   });
 
   it('functions have at most 100 lines', () => {

@@ -27,7 +27,7 @@ export async function startCluster({ plan, environment, time, state, exits }: Cl
   for (const { node, releases, from } of upgradedNodes(system, nodes, upgrade ? pairsOf(upgrade) : []))
     releases.choose(node, from);
   // A node may fail because of another that it waits for.
-  const culpritOf = (waiting: Node, error: unknown): Node =>
+  const findCulprit = (waiting: Node, error: unknown): Node =>
     nodes.find(({ name }) => error instanceof EnvironmentError && name === error.node) ?? waiting;
   const retried = new RetriedErrors();
   const timedOut = async (waiting: Node, cause: unknown): Promise<EnvironmentError> => {
@@ -45,7 +45,7 @@ export async function startCluster({ plan, environment, time, state, exits }: Cl
       system
         .start(node, nodes, limit, (text) => onError(node.name, text))
         .catch(async (error: unknown) => {
-          const culprit = culpritOf(node, error);
+          const culprit = findCulprit(node, error);
           if (limit.aborted && !ending.aborted) throw await timedOut(culprit, error);
           throw error instanceof EnvironmentError ? withLogOf(culprit, error) : error;
         }),
@@ -63,7 +63,7 @@ export async function startCluster({ plan, environment, time, state, exits }: Cl
         // With roles, a node may count as ready before it has reached the nodes that it needs.
         if (system.roles === undefined) starting.delete(node.name);
       } catch (cause) {
-        const culprit = culpritOf(node, cause);
+        const culprit = findCulprit(node, cause);
         if (limit.aborted) throw await timedOut(culprit, cause);
         const message = `${culprit.name} did not become ready: ${errorText(cause)}${seeLog(culprit.logFiles[0])}`;
         const error = new EnvironmentError(message, { node: culprit.name, cause });

@@ -1,5 +1,6 @@
 // Stops the nodes gracefully at the end of a run, so that their logs are complete. The environment kills any that remain.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Node } from '../../core/environment.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
 import { shutdownCheck } from '../../verdict/signatures.ts';
@@ -28,9 +29,7 @@ async function stopNodes(running: RunningTest): Promise<void> {
         if ((await node.state()) === 'running') await plan.system.stop(node);
       } catch (error) {
         if (await isRunning(node)) late.push(node);
-        state.observer.note?.(
-          `${node.name} did not stop gracefully: ${error instanceof Error ? error.message : String(error)}`,
-        );
+        state.observer.note?.(`${node.name} did not stop gracefully: ${errorMessage(error)}`);
       }
     }),
   );

@@ -2,6 +2,7 @@
 // effect and are recorded as `fail`.
 
 import { testBugCode } from '../../../checkers/actions/steps.ts';
+import { errorMessage } from '../../../checkers/error-message.ts';
 import { httpStatusField } from '../../../checkers/history/http-status.ts';
 import type { Call, Op, OpError, Outcome } from '../../../checkers/history/operation.ts';
 import { isJsonObject, type Json, sameValue } from '../../../checkers/json.ts';
@@ -182,5 +183,5 @@ function asJson(outcome: FaultOutcome): Json {
 }
 
 function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  return errorMessage(error);
 }

@@ -36,12 +36,12 @@ export function injectFaults(test: ScheduleOptions): OpGenerator {
   const lengthMs = Math.max(0, timeLimitMs + addedWarmUpMs - warmUpMs);
   if (schedule !== undefined) return schedule;
   if (faultCalls !== undefined) return during(sleep(lengthMs), faultCalls);
-  const takeover = takeoverOf(test);
+  const takeover = findTakeover(test);
   const faults = test.faults.filter(({ name }) => !takeover?.faults.includes(name));
   return during(takeover?.schedule(lengthMs) ?? sleep(lengthMs), randomFaults({ ...test, faults }));
 }
 
-function takeoverOf({ faults }: ScheduleOptions): Fault['takeover'] {
+function findTakeover({ faults }: ScheduleOptions): Fault['takeover'] {
   return faults.find((fault) => fault.takeover)?.takeover;
 }
 
@@ -69,7 +69,7 @@ export function waitingForStore(test: ScheduleOptions): readonly Wrapper[] {
   const { required, progressCalls: writes = required, firstSuccessTimeoutMs = 0 } = test.workload;
   const sizeSearch = adds(test, 'size-search') ? startSearch(test) : undefined;
   const waits: Wrapper[] = [];
-  if ((test.schedule ?? takeoverOf(test)) !== undefined || failoverTimeoutMs > 0)
+  if ((test.schedule ?? findTakeover(test)) !== undefined || failoverTimeoutMs > 0)
     waits.push(awaitingWrites({ nodes, writes, timeoutMs }, sizeSearch));
   if (timeoutMs > 0 || firstSuccessTimeoutMs > 0)
     waits.push(withOvertime({ maxMs: timeoutMs, firstSuccessTimeoutMs, required, writes }));

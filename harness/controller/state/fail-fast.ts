@@ -1,6 +1,7 @@
 // --fail-fast checks the history online and stops the run at the first violation. The verdict still comes from the final
 // check of the same history.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { LiveChecker, OnlineVerdict } from '../../../checkers/online/live-checker.ts';
 
@@ -62,7 +63,7 @@ export function failFast(
         readVerdict(checker.verdict());
       } catch (error) {
         isBroken = true;
-        note(`--fail-fast stopped working: ${error instanceof Error ? error.message : String(error)}`);
+        note(`--fail-fast stopped working: ${errorMessage(error)}`);
       }
     },
   };

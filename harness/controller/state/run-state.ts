@@ -3,6 +3,7 @@
 import { addAbortListener } from 'node:events';
 import { actions } from '../../../checkers/actions/steps.ts';
 import type { CheckResult } from '../../../checkers/checker.ts';
+import { errorMessage } from '../../../checkers/error-message.ts';
 import { type History, HistoryBuilder } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { countInvocations } from '../../../checkers/history/operation-kinds.ts';
@@ -10,12 +11,12 @@ import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import type { RaftRecording } from '../../../checkers/raft/events.ts';
 import type * as api from '../../api/run.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming } from '../../api/run.ts';
+import { errorLine } from '../../core/crash-logs/process-log.ts';
 import type { Environment, MessageCount } from '../../core/environment.ts';
-import { traitsOf } from '../../core/environment-traits.ts';
+import { simulatesInProcess, traitsOf } from '../../core/environment-traits.ts';
 import { EnvironmentError, ImpossibleFaultError, UsageError } from '../../core/errors.ts';
 import { writeErrorText } from '../../core/full-disk.ts';
 import { awaiting } from '../../core/process/exit-guard.ts';
-import { errorLine } from '../../core/process/process-log.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
@@ -115,7 +116,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const note = (text: string) => observer.note?.(text);
     this.#plan = plan;
     // Virtual time does not pass before the environment is up.
-    this.#now = plan.environment.epochMs === undefined ? () => performance.now() : () => 0;
+    this.#now = simulatesInProcess(plan.environment) ? () => 0 : () => performance.now();
     this.observer = observer;
     this.signal = signal;
     this.#onEnvironment = onEnvironment ?? (() => {});
@@ -171,7 +172,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   adopt(environment: Environment, time: RunTime): void {
     this.#onEnvironment(environment);
     this.addVersions(environment.versions ?? {});
-    if (this.#plan.environment.epochMs !== undefined) this.#now = () => time.now() / nanosPerMs;
+    if (simulatesInProcess(this.#plan.environment)) this.#now = () => time.now() / nanosPerMs;
   }
 
   addBrokenCheck(broken: BrokenCheck): void {
@@ -208,7 +209,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
 
   problem(stage: string, error: unknown): void {
     const { node, log = [] } = error instanceof EnvironmentError ? error : {};
-    const message = error instanceof Error ? error.message : String(error);
+    const message = errorMessage(error);
     this.problems.push({
       stage,
       message,

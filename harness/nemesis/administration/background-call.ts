@@ -1,13 +1,14 @@
 // Lets an administrative call run while other faults strike. The nemesis makes one call at a time, so such a call is split in
 // two: `begin-shrink` starts the work and returns, and `shrink` collects its outcome.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import { beginningOf, callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { exhausted, type OpGenerator, pending, wrapper } from '../../generator/generator.ts';
 import { sequence } from '../../generator/sources.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { failed, reasonOf, skipped } from '../outcomes.ts';
+import { failed, skipped } from '../outcomes.ts';
 
 const pollNanos = 50 * nanosPerMs;
 
@@ -49,7 +50,7 @@ export class BackgroundCalls {
     let release = (): void => {};
     const released = new Promise<void>((resolve) => (release = resolve));
     const outcome = this.#invoke(call, stop.signal, release)
-      .catch((error: unknown) => failed(reasonOf(error)))
+      .catch((error: unknown) => failed(errorMessage(error)))
       .finally(() => (work.isDone = true));
     const work: Work = { call, outcome, stop, isDone: false };
     this.#work = work;

@@ -1,6 +1,7 @@
 // Administrative commands as faults. While other faults are active, the system may reject a command or time out, which is
 // not a harness failure.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import { beginningOf } from '../../../checkers/faults/fault-spans.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Random } from '../../core/random.ts';
@@ -9,7 +10,7 @@ import { sequence } from '../../generator/sources.ts';
 import { callKey, type FaultContext, type FaultType, recordIntent } from '../fault-context.ts';
 import { type Injection, scheduled } from '../fault-schedule.ts';
 import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
-import { type Details, reasonOf, skipped } from '../outcomes.ts';
+import { type Details, skipped } from '../outcomes.ts';
 import { BackgroundCalls } from './background-call.ts';
 
 const COMMAND_TIMEOUT_MS = 10_000;
@@ -102,6 +103,6 @@ export async function runAdminCommand(
       (await withTimeout(timer, COMMAND_TIMEOUT_MS, command, signal)) ?? skipped(timedOut(context), evidence)
     );
   } catch (error) {
-    return skipped(reasonOf(error), evidence);
+    return skipped(errorMessage(error), evidence);
   }
 }

@@ -2,18 +2,19 @@
 // index. A healthy node never needs a snapshot from a peer, so the fault kills one node, has the others snapshot and
 // discard their logs, and then restarts it.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
+import type { Snapshots } from '../../api/system.ts';
 import type { Node, NodeName } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
-import type { Snapshots } from '../../core/system.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
 import { commandTraits } from '../../facts/fault-traits.ts';
 import { runningLeaders, runningMembers, runningNodes } from '../choose-nodes.ts';
 import { type FaultContext, type FaultType, nodeNames, recordIntent } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { type Details, failed, reasonOf, skipped } from '../outcomes.ts';
+import { type Details, failed, skipped } from '../outcomes.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
 import { startProcess } from '../process/start-process.ts';
 import { chooseTargets, parseTargets, type TargetSpec } from '../targets.ts';
@@ -93,7 +94,7 @@ class SnapshotCommands implements AdminCommands {
   async settle(signal: AbortSignal): Promise<FaultOutcome> {
     const indexOf = async (node: Node): Promise<[NodeName, number | string]> => [
       node.name,
-      (await this.#snapshots.index?.(node, signal).catch(reasonOf)) ?? 'unknown',
+      (await this.#snapshots.index?.(node, signal).catch(errorMessage)) ?? 'unknown',
     ];
     const indexes = await Promise.all(runningNodes(this.#context).map(indexOf));
     const started = await this.#restart(signal);
@@ -124,7 +125,9 @@ class SnapshotCommands implements AdminCommands {
         if (before === undefined) return { taken: true };
         return { before, after: (await this.#snapshots.index?.(node, timeoutSignal)) ?? before };
       };
-      const indexes = await withTimeout(this.#context.timer, TAKE_TIMEOUT_MS, act, signal).catch(reasonOf);
+      const indexes = await withTimeout(this.#context.timer, TAKE_TIMEOUT_MS, act, signal).catch(
+        errorMessage,
+      );
       return [node.name, indexes ?? timedOut(this.#context)];
     });
     return Object.fromEntries(await Promise.all(taken));

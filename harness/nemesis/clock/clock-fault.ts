@@ -1,6 +1,7 @@
 // Skews and resets node clocks. Each change is verified by reading the clock from the process under test, and the
 // controller's own clock is checked at the same time.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Node, NodeName } from '../../core/environment.ts';
 import type { Random, Stream } from '../../core/random.ts';
 import { elapsedMs, nanosPerMs } from '../../core/time/clock.ts';
@@ -8,7 +9,7 @@ import { chooseNodes } from '../choose-nodes.ts';
 import { callKey, type FaultContext, type FaultType, recordIntent } from '../fault-context.ts';
 import { type Injection, scheduled } from '../fault-schedule.ts';
 import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
-import { type Details, failed, joinOutcomes, type NodeOutcome, reasonOf, reasonsOf } from '../outcomes.ts';
+import { type Details, failed, joinOutcomes, joinReasons, type NodeOutcome } from '../outcomes.ts';
 import { requireCapability } from '../require-capability.ts';
 import { type ClockCall, drawBump, drawRate, drawStrobe, parseClockCall } from './clock-amounts.ts';
 import { type ClockReading, readClock } from './clock-reading.ts';
@@ -140,7 +141,7 @@ class NodeClocks {
       if (f === 'strobe-clock') return await this.#strobe(node, call, random, signal);
       return await this.#setRate(node, f, call.rate ?? drawRate(random), signal);
     } catch (error) {
-      return { status: 'failed', reason: reasonOf(error) };
+      return { status: 'failed', reason: errorMessage(error) };
     }
   }
 
@@ -249,6 +250,6 @@ class NodeClocks {
       ([name, { status }]) => status === 'skipped' && this.#changed.has(name),
     );
     if (f !== this.#heal || stillSkewed.length === 0 || joined.status === 'failed') return joined;
-    return { status: 'skipped' as const, reason: `still skewed: ${reasonsOf(stillSkewed, 'skipped')}` };
+    return { status: 'skipped' as const, reason: `still skewed: ${joinReasons(stillSkewed, 'skipped')}` };
   }
 }

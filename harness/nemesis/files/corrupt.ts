@@ -1,5 +1,6 @@
 // Corrupts data files while their process is down: flips a bit, truncates a file, or reverts it to an older version.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
@@ -8,7 +9,7 @@ import { runningNodes } from '../choose-nodes.ts';
 import type { FaultContext } from '../fault-context.ts';
 import { changesMembers } from '../membership/membership.ts';
 import { restoreOrder } from '../nemesis.ts';
-import { type Details, reasonOf } from '../outcomes.ts';
+import type { Details } from '../outcomes.ts';
 import { Postponed, requireIntactMajority } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
 import { startProcess } from '../process/start-process.ts';
@@ -71,7 +72,7 @@ function hasReplicas({ environment }: FaultContext): boolean {
 }
 
 function refusal(error: unknown): Details {
-  return { refused: reasonOf(error) };
+  return { refused: errorMessage(error) };
 }
 
 async function damageFile(
@@ -133,7 +134,7 @@ async function heal(node: Node, context: FaultContext, signal: AbortSignal): Pro
     return { rejoined: true };
   };
   const joined = await withTimeout(timer, rejoinTimeoutMs, rejoin, signal).catch((error: unknown) => ({
-    staysDown: reasonOf(error),
+    staysDown: errorMessage(error),
   }));
   return joined ?? { staysDown: `it did not rejoin within ${rejoinTimeoutMs / 1_000} s` };
 }

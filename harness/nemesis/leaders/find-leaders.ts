@@ -43,7 +43,7 @@ export async function findLeaders(
   const { system, environment } = sources;
   const { appends, writes } = sources.leaderEvidence;
   if (system.leaderless) return { claims: [], basis: 'claim' };
-  const claims = await claimsOf(sources, asked, signal);
+  const claims = await askForClaims(sources, asked, signal);
   // A `status` may have no role, or its own word for the leader.
   if (claims.length > 0 || system.leaders !== undefined) return { claims, basis: 'claim' };
   const names = environment.nodes.map(({ name }) => name);
@@ -63,7 +63,7 @@ export async function findLeaders(
   return centers.length > 0 ? inferred('traffic', centers) : { claims: [] };
 }
 
-async function claimsOf(
+async function askForClaims(
   { system, timer }: LeaderSources,
   nodes: readonly Node[],
   signal: AbortSignal | undefined,

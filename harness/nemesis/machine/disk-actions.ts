@@ -1,5 +1,6 @@
 // Injects and heals the faults in disk-faults.ts.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import { defined } from '../../core/defined.ts';
 import type { Node } from '../../core/environment.ts';
 import { type DiskFaultName, diskFaults } from '../../facts/disk-faults.ts';
@@ -8,7 +9,6 @@ import type { FaultType } from '../fault-context.ts';
 import { checkReach } from '../files/fault-reach.ts';
 import { markAssertions, markFirstError, markLogs } from '../files/log-marks.ts';
 import { restoreOrder } from '../nemesis.ts';
-import { reasonOf } from '../outcomes.ts';
 import { Postponed } from '../process/await-replication.ts';
 import { type NodeCall, nodeFault } from '../process/node-fault.ts';
 import { killIfAlive, restartIfDead } from '../process/start-process.ts';
@@ -117,7 +117,7 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
         await node.signal('SIGKILL');
         const seen = { ...verifyDisk('not writable', await disk.setReadOnly(true)), ...before };
         // Refusing to start on a read-only disk is correct behavior, so the fault has not failed.
-        const refused = await system.start(node, environment.nodes).then(() => undefined, reasonOf);
+        const refused = await system.start(node, environment.nodes).then(() => undefined, errorMessage);
         return refused === undefined ? seen : { ...seen, start: refused };
       },
     },

@@ -7,12 +7,13 @@
 // Of the nodes that an isolated leader was asked to remove, one is replaced in this way. Once that change has been
 // committed, the earlier requests can no longer take effect, so the nodes that are still voters stay as they are.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Node } from '../../core/environment.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { noneRemoved } from '../../facts/membership-calls.ts';
 import { runningLeaders } from '../choose-nodes.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { failed, reasonOf, skipped } from '../outcomes.ts';
+import { failed, skipped } from '../outcomes.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
 import { startProcess } from '../process/start-process.ts';
 import { allFinished, awaitsCalm, type Roster } from './roster.ts';
@@ -47,7 +48,7 @@ export async function grow(roster: Roster, timeoutMs: number, signal: AbortSigna
     };
     return { status: 'applied', evidence };
   } catch (error) {
-    return failed(reasonOf(error), { targets: held, ...awaitsCalm });
+    return failed(errorMessage(error), { targets: held, ...awaitsCalm });
   } finally {
     for (const name of held) nodeStates.set(name, 'reserved', false);
   }

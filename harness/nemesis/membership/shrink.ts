@@ -4,6 +4,7 @@
 // voters are running, which are a majority whatever becomes of the two. A leader that is cut off may be asked to remove all
 // other nodes, since it can commit nothing.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
@@ -11,7 +12,7 @@ import { elapsedMs } from '../../core/time/clock.ts';
 import { runningLeaders, runningNodes } from '../choose-nodes.ts';
 import { recordIntent } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { failed, reasonOf, skipped } from '../outcomes.ts';
+import { failed, skipped } from '../outcomes.ts';
 import type { LeaderCutOff } from './cut-off-leader.ts';
 import { allFinished, awaitsCalm, electionMs, type Roster } from './roster.ts';
 
@@ -52,7 +53,7 @@ export async function shrink(
     return await verifyRemoval(roster, [node.name], startedAt, signal);
   } catch (error) {
     // The cluster may be unable to commit while other faults are active. The next grow finishes the job.
-    return skipped(reasonOf(error), awaitsCalm);
+    return skipped(errorMessage(error), awaitsCalm);
   }
 }
 
@@ -91,7 +92,7 @@ export async function shrinkTwice(
     if (targets.length === 0) return skipped(`the system refused to remove ${namesOf(pair).join(' and ')}`);
     return await verifyRemoval(roster, targets, startedAt, signal);
   } catch (error) {
-    return skipped(reasonOf(error), awaitsCalm);
+    return skipped(errorMessage(error), awaitsCalm);
   }
 }
 

@@ -96,7 +96,7 @@ function make(context: FaultContext): Fault {
     const role = distinctRoles(context).find(({ name }) => name === roleName);
     const isReplacing = links.areCut();
     if (isReplacing && !replacesOthers(shape)) return skipped('a partition is already active');
-    const focus = await focusOf(
+    const focus = await chooseFocus(
       shape,
       role ? withinRole(context, role.name) : context,
       isReplacing ? minority : [],
@@ -205,7 +205,7 @@ function injectionsIn(context: FaultContext): readonly Injection[] {
 }
 
 /** The nodes that the shape is built around. Undefined if it needs a leader that is not `isolated`, and there is none. */
-async function focusOf(
+async function chooseFocus(
   shape: Shape,
   context: FaultContext,
   isolated: readonly NodeName[],

@@ -1,14 +1,16 @@
 // Performs one action on several nodes at the same time. A node is skipped if its state does not allow the action, and the action
 // counts only if the operating system shows the requested state.
 
-import type { Node, ProcessState } from '../../core/environment.ts';
+import { errorMessage } from '../../../checkers/error-message.ts';
+import type { ProcessState } from '../../api/node.ts';
+import type { Node } from '../../core/environment.ts';
 import { hasRestartPolicy } from '../../core/system-roles.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { failingDiskFaults } from '../../facts/disk-faults.ts';
 import type { FaultContext } from '../fault-context.ts';
 import type { EvidenceByNode } from '../fault-evidence.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { type Details, joinOutcomes, type NodeOutcome, reasonOf } from '../outcomes.ts';
+import { type Details, joinOutcomes, type NodeOutcome } from '../outcomes.ts';
 import { Postponed } from './await-replication.ts';
 import { inDependencyOrder } from './dependency-order.ts';
 import { type Condition, type NodeAction, permission } from './node-states.ts';
@@ -120,7 +122,7 @@ async function actOnNode(
       return { status: 'skipped', reason: 'it had already exited', now };
     return {
       status: error instanceof Postponed && !isLast ? 'skipped' : 'failed',
-      reason: reasonOf(error),
+      reason: errorMessage(error),
       ...(was === undefined ? {} : { was }),
       ...(now === undefined || now === was ? {} : { now }),
       ...(error instanceof Postponed && error.details),

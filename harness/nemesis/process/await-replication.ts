@@ -3,11 +3,12 @@
 // node therefore starts only once all others have everything that it may have acknowledged. After that, other faults are
 // safe again. A call with `force` goes ahead regardless, and so does a restart after a majority has lost data.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Node } from '../../core/environment.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
 import type { FaultContext } from '../fault-context.ts';
-import { type Details, reasonOf } from '../outcomes.ts';
+import type { Details } from '../outcomes.ts';
 import { withinRoleOf } from '../roles/role-context.ts';
 
 const timeoutMs = 10_000;
@@ -77,7 +78,7 @@ async function awaitOthers(context: FaultContext, node: Node, signal: AbortSigna
   let obstacle = '';
   const act = (timeoutSignal: AbortSignal) =>
     wait(context, others, timeoutSignal, (error) => {
-      obstacle = `: ${reasonOf(error)}`;
+      obstacle = `: ${errorMessage(error)}`;
     });
   const waited = await withTimeout(context.timer, timeoutMs, act, signal);
   if (waited !== undefined) return waited;

@@ -1,14 +1,15 @@
 // Targets one of several processes on a node, and leaves the others running.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Json } from '../../../checkers/json.ts';
+import type { ProcessAction } from '../../api/system.ts';
 import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
-import type { ProcessAction } from '../../core/system.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { chooseNodes } from '../choose-nodes.ts';
 import { type FaultContext, recordIntent } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { joinOutcomes, type NodeOutcome, reasonOf, skipped } from '../outcomes.ts';
+import { joinOutcomes, type NodeOutcome, skipped } from '../outcomes.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 
 export interface ProcessTarget {
@@ -50,7 +51,7 @@ export function namedProcessFault(context: FaultContext, { inject, heal }: Proce
       else if (isHit === false) return { status: 'skipped', reason: `${program} is dead` };
       return { status: 'applied', program, ms: elapsedMs(timer, startedAt) };
     } catch (error) {
-      return { status: 'failed', reason: reasonOf(error) };
+      return { status: 'failed', reason: errorMessage(error) };
     }
   }
 

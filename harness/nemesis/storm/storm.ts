@@ -56,7 +56,7 @@ function make(context: FaultContext): Fault {
         allNodes: settings.allNodes,
         faults,
         electionMs,
-        ...waitsOf(context, electionMs),
+        ...planWaits(context, electionMs),
         steps: context.simulator.steps,
         stream: context.stream.fork('nemesis/storm'),
         endsAt: time + lengthMs * nanosPerMs,
@@ -102,7 +102,7 @@ async function awaitRestarted(context: FaultContext, signal: AbortSignal): Promi
 }
 
 /** If a majority that owes a write has not served, the trial already has its verdict. */
-function waitsOf(
+function planWaits(
   { system, settings }: FaultContext,
   electionMs: number,
 ): Pick<StormOptions, 'majorityTimeoutMs' | 'maxStallMs'> {

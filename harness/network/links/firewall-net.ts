@@ -1,5 +1,5 @@
-// The network of a Docker environment. Keeps the desired rules of all links, sends each node's helper its full set of rules after a change,
-// and probes the links.
+// The network of Docker, SSH and Kubernetes nodes. Keeps the desired rules of all links, sends each node's helper its full set of rules
+// after a change, and probes the links. A helper runs in its node's network namespace, and applies the rules with iptables and tc.
 
 import {
   type Capability,

@@ -5,7 +5,7 @@ import type { Command, Environment, Node } from '../../core/environment.ts';
 import type { Stream } from '../../core/random.ts';
 import type { System } from '../../core/system.ts';
 import { invocations, simulate } from '../../generator/simulate.ts';
-import { outagesOf } from '../../nemesis/outages.ts';
+import { planOutages } from '../../nemesis/outages.ts';
 import { dockerOptions } from '../environments.ts';
 import { planConfig } from '../plan-config.ts';
 import { configFromFlags } from '../settings/config-flags.ts';
@@ -206,7 +206,7 @@ it.each(rows)('--%s reaches the plan', async (_, line, expected) => {
 it('--max-outage 0 is accepted, and means no long outages', async () => {
   const { plan } = await planConfig(configFromFlags(parsed('--max-outage 0')));
   expect(plan.maxOutageMs).toBe(0);
-  expect(outagesOf(plan, {} as Environment, {} as Stream)).toBeUndefined();
+  expect(planOutages(plan, {} as Environment, {} as Stream)).toBeUndefined();
 });
 
 it('the flags for running clusters locate them', async () => {

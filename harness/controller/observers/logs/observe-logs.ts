@@ -1,5 +1,6 @@
 // Keeps the nodes' logs with the times at which they grew, and searches them for the lines that the adapter forbids.
 
+import { simulatesInProcess } from '../../../core/environment-traits.ts';
 import { repairFactors } from '../../../core/replica-wait.ts';
 import { forbiddenPatterns } from '../../../core/system-roles.ts';
 import { logMarks } from '../../../nemesis/files/log-marks.ts';
@@ -34,7 +35,7 @@ function watchArrivals(
   slowing: SlowingTimer | undefined,
 ): Disposable | undefined {
   // The built-in simulator's log lines already have timestamps.
-  if (plan.environment.epochMs !== undefined) return undefined;
+  if (simulatesInProcess(plan.environment)) return undefined;
   const regularWaitMs = repairFactors.virtual * plan.finalMs + (plan.workload.recheck?.quietTimeMs ?? 0);
   const logFiles = environment.nodes.flatMap((node) => node.logFiles);
   return watchLogs(logFiles, (ms) => slowing?.pauseMs(ms, regularWaitMs) ?? ms);

@@ -1,8 +1,9 @@
-// Frozen: how releases recognized the crash reports of runtimes. See names.ts.
+// Recognizes the reports that runtimes print when a process crashes, and extracts the reason. Pure.
 
-import { type FatalException, pythonFrames } from './exceptions.ts';
+import { type FatalException, type LoggedFrame, pythonFrames } from './fatal-exception.ts';
+import { parseGoFrames, removeImportPath } from './go-frames.ts';
 
-interface CrashReport {
+export interface CrashReport {
   /** The index of the report's first line. */
   readonly start: number;
   /** The decisive text, on one line: the failed assertion or the panic's message, not the signal that it raised. */
@@ -29,7 +30,10 @@ const formats: readonly Format[] = [
     marker: /\bpanicked at /,
     reason: (line, rest) => (line.endsWith(':') ? withNextLine(line, rest) : line),
   },
-  { marker: /^(?:panic|fatal error): /, reason: (line, rest) => withFrames(line, goFrames(rest)) },
+  {
+    marker: /^(?:panic|fatal error): /,
+    reason: (line, rest) => withFrames(line, goPlaces(rest).slice(0, 1)),
+  },
   { marker: /^terminate called after /, reason: cppReason },
   { marker: /ERROR: \w+Sanitizer/, reason: sanitizerReason },
   // glibc's heap and stack checks
@@ -76,12 +80,11 @@ function pythonTraceback(lines: readonly string[]): CrashReport | undefined {
 
 /** The reason has the same form as in a crash report of that runtime. */
 export function exceptionReason(
-  { runtime, start, message }: FatalException,
+  { runtime, start, message, frames }: FatalException,
   lines: readonly string[],
 ): string {
-  const rest = lines.slice(start + 1);
-  if (runtime === 'java') return javaReason(message, rest);
-  return runtime === 'python' ? withFrames(message, pythonPlaces(rest).slice(-1)) : message;
+  if (runtime === 'java') return javaReason(message, lines.slice(start + 1));
+  return runtime === 'python' ? withFrames(message, frames.slice(0, 1).map(pythonPlace)) : message;
 }
 
 function cppReason(line: string, rest: readonly string[]): string {
@@ -117,17 +120,20 @@ function captures(lines: readonly string[], pattern: RegExp): readonly string[] 
   return lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
 }
 
-/** The innermost function outside the runtime and the common loggers. */
-function goFrames(lines: readonly string[]): readonly string[] {
+/** The functions outside the runtime and the common loggers. */
+function goPlaces(lines: readonly string[]): readonly string[] {
   const isLibrary = /^(?:panic$|runtime\.|internal\/|log\.|go\.uber\.org\/zap)|\/(?:logrus|capnslog)\./;
-  const names = captures(lines, /^(\S+)\([^()]*\)$/).filter((name) => !isLibrary.test(name));
-  return names.slice(0, 1).map((name) => name.slice(name.lastIndexOf('/') + 1));
+  return parseGoFrames(lines).flatMap(({ function: name }) =>
+    isLibrary.test(name) ? [] : removeImportPath(name),
+  );
 }
 
 function pythonPlaces(lines: readonly string[]): readonly string[] {
-  return pythonFrames(lines).map(
-    ({ function: name, file, line }) => `${name} (${file.split('/').at(-1)}:${line})`,
-  );
+  return pythonFrames(lines).map(pythonPlace);
+}
+
+function pythonPlace({ function: name, file = '', line }: LoggedFrame): string {
+  return `${name} (${file.split('/').at(-1)}:${line})`;
 }
 
 /** The first functions of a glibc backtrace, whose lines look like `server(function+0x1f)[0x55d0]`. */
