@@ -45,22 +45,22 @@ const release = ({ path }: Workplace): void => writeFileSync(join(path, 'release
 const clustersOf = async ({ path }: Workplace): Promise<number> =>
   (await readFile(join(path, 'clusters'))).length;
 const flags = '--system ./adapter.mjs --env sim --nodes 1 --rate 20 --nemesis pause --jobs 1'.split(' ');
+const shortTrial = ({ path }: Workplace) => ({
+  workload: 'register',
+  environment: 'sim',
+  system: join(path, 'adapter.mjs'),
+  nodes: 1,
+  rate: 20,
+  nemesis: ['none'],
+  timeLimitMs: 1_000,
+  seed: 1,
+});
 
 describe.skipIf(!canSimulate())('a simulated trial', { timeout: 400_000 }, () => {
   it('continues unchanged if the time is up during its recovery', async () => {
     await using place = await project(holdingAt('"recovery"'));
     await using executor = new SimulatedTrials({ maxCpuMs: 300_000, timeLimitMs: Infinity });
-    const system = join(place.path, 'adapter.mjs');
-    const config = {
-      workload: 'register',
-      environment: 'sim',
-      system,
-      nodes: 1,
-      rate: 20,
-      nemesis: ['none'],
-      timeLimitMs: 1_000,
-      seed: 1,
-    };
+    const config = shortTrial(place);
     const [{ signal }, deadline] = [new AbortController(), new AbortController()];
     const activities: Activity[] = [];
     const observer = {
@@ -81,6 +81,14 @@ describe.skipIf(!canSimulate())('a simulated trial', { timeout: 400_000 }, () =>
     await writeFile(join(place.path, 'clusters'), '');
     await using undisturbed = await runStoreTrial(config, executor, 'corpus', { signal });
     expect(overdue.line.digest).toBe(undisturbed.line.digest);
+  });
+
+  it('of the opening is deferred if it burns CPU time without getting anywhere', async () => {
+    await using place = await project(holdingAt('"final"'));
+    await using executor = new SimulatedTrials({ maxCpuMs: 300_000, timeLimitMs: Infinity });
+    const control = { signal: new AbortController().signal, deferral: 'on-doubt-or-stall' } as const;
+    await using trial = await runStoreTrial(shortTrial(place), executor, 'corpus', control);
+    expect([trial.isDeferred, trial.line.isUnknown]).toEqual([true, true]);
   });
 
   it('is saved and named after SIGTERM', async () => {
