@@ -27,9 +27,8 @@ function caveatsOf(...ops: readonly ScriptedOp[]): readonly string[] {
     if (process !== 'nemesis' || type !== 'invoke' || f === 'heal') return [];
     const healIndex = ops.findIndex((op, later) => later > index && op.f === 'heal');
     const indexes = { startIndex: index, appliedIndex: index + 1, healIndex, endIndex: healIndex + 1 };
-    return [
-      { fault: f, from: index, to: healIndex, ...indexes, outcome: { status: 'applied', evidence: {} } },
-    ];
+    const times = { from: index, struckAt: index, to: healIndex };
+    return [{ fault: f, ...times, ...indexes, outcome: { status: 'applied', evidence: {} }, parts: [] }];
   });
   return outageCaveats(scripted(...ops), spans);
 }

@@ -22,10 +22,11 @@ describe('faultSpans', () => {
       ...fault('cut', 'applied', 'halves'),
       ...fault('mend', 'applied'),
     );
-    expect(faultSpans(history, [partition])).toEqual([
+    expect(faultSpans(history, [partition])).toMatchObject([
       {
         fault: 'partition',
         from: 2e6,
+        struckAt: 2e6,
         to: 5e6,
         startIndex: 2,
         appliedIndex: 3,

@@ -5,6 +5,7 @@ import type { History } from '../history/history.ts';
 import { nemesisEvents } from '../history/operation-kinds.ts';
 import type { Json } from '../json.ts';
 import { type FaultRecord, parseFaultRecord } from './fault-record.ts';
+import { type FaultEnd, type Injection, traceInjections } from './fault-timeline.ts';
 
 /** A fault's calls, and its color in reports. */
 export interface FaultBandLike {
@@ -19,7 +20,9 @@ export interface FaultSpan {
   readonly fault: string;
   /** Nanoseconds since the start of the run: the invocation of the call that injected the fault, plus any wait for its target. */
   readonly from: number;
-  /** The completion of the heal, or the time of the last op if the fault was never healed. */
+  /** When it struck, which is where reports begin it. Verdicts use `from`. */
+  readonly struckAt: number;
+  /** The completion of the last heal, or the time of the last op if the fault was never healed. */
   readonly to: number;
   /** The invocation and the completion of the call that injected the fault. At its completion a probe had seen the effect. */
   readonly startIndex: number;
@@ -33,6 +36,15 @@ export interface FaultSpan {
   /** The argument of the call. */
   readonly value?: Json;
   readonly outcome: FaultRecord;
+  /** How it ended on each affected target. A fault without targets has one part. */
+  readonly parts: readonly FaultPart[];
+}
+
+export interface FaultPart extends FaultEnd {
+  /** One node, or none. */
+  readonly nodes: readonly string[];
+  /** The completion of its heal, or the time of the last op. */
+  readonly to: number;
 }
 
 /** A completed nemesis call, whatever its outcome. */
@@ -55,9 +67,8 @@ export function isStorm({ outcome }: Pick<FaultCall, 'outcome'>): boolean {
   return outcome.evidence.conditions !== undefined;
 }
 
-const nanosPerMs = 1_000_000;
 /** A call that was skipped sooner than this asked no node. */
-const minBegunNanos = nanosPerMs;
+const minBegunNanos = 1_000_000;
 
 /** Whether a call that was not applied may still have acted: it failed, the run ended during it, or it gave up after a while. */
 export function hadBegun(history: History, { index, completion, outcome }: FaultCall): boolean {
@@ -120,87 +131,37 @@ const unfinished: FaultRecord = {
 };
 
 /**
- * The time spans of faults, sorted by start. Each covers the longest time that the fault could have been active: from the
- * invocation of an applied `from` call to the completion of its band's next applied `to` call, or of a `from` call that
- * replaces it. A heal ends all open spans in its band, unless it names other nodes than theirs. Skipped and failed calls are
- * ignored, except for a heal that was skipped because another heal had already done its work.
+ * The time spans of the applied injections, sorted by start. Each covers the longest time that the fault could have been active:
+ * from its invocation until the nemesis had healed all of its nodes, even if another fault's heal restarted them earlier.
  */
 export function faultSpans(history: History, bands: readonly FaultBandLike[]): FaultSpan[] {
-  const calls = faultCalls(history).filter(
-    ({ outcome }) => outcome.status === 'applied' || sawNothingLeft(outcome),
-  );
-  return bands
-    .flatMap((band) => spansOf(history, band, calls))
+  return traceInjections(history, faultCalls(history), bands)
+    .filter(({ call }) => call.outcome.status === 'applied')
+    .map((injection) => joinParts(history, injection))
     .sort((a, b) => a.startIndex - b.startIndex || a.appliedIndex - b.appliedIndex);
 }
 
-function sawNothingLeft({ status, evidence }: FaultRecord): boolean {
-  return status === 'skipped' && evidence.nothingLeft === true;
-}
-
-function spansOf(history: History, band: FaultBandLike, calls: readonly FaultCall[]): FaultSpan[] {
-  const endOfHistory = history.length === 0 ? 0 : history.time(history.length - 1);
-  return calls
-    .filter(({ f, outcome }) => band.from.includes(f) && outcome.status === 'applied')
-    .map((start) => {
-      const heal = healOf(start, history, band, calls);
-      const value = history.value(start.index);
-      const { waitedMs = 0 } = start.outcome.evidence;
-      return {
-        fault: band.name,
-        from: history.time(start.index) + waitedMs * nanosPerMs,
-        to: heal === undefined ? endOfHistory : history.time(heal.completion),
-        startIndex: start.index,
-        appliedIndex: start.completion,
-        ...(heal === undefined ? {} : { healIndex: heal.index, endIndex: heal.completion }),
-        ...(value === undefined ? {} : { value }),
-        outcome: start.outcome,
-      };
-    });
-}
-
-/** Like {@link faultSpans}, but an injection whose nodes were healed by different calls has a span for each of those calls. */
-export function spansByHeal(history: History, bands: readonly FaultBandLike[]): FaultSpan[] {
-  const calls = faultCalls(history).filter(({ outcome }) => outcome.status === 'applied');
-  return faultSpans(history, bands).flatMap((span) => {
-    const { outcome, appliedIndex, healIndex = Infinity } = span;
-    const targets = affectedTargets(outcome);
-    if (targets === undefined || outcome.evidence.nodes === undefined) return span;
-    const only = (nodes: readonly string[]): FaultSpan => ({
-      ...span,
-      outcome: { ...outcome, evidence: { ...outcome.evidence, targets: nodes } },
-    });
-    const heals = bands.find(({ name }) => name === span.fault)?.to ?? [];
-    let left = targets;
-    const earlier = calls
-      .filter(({ f, index }) => heals.includes(f) && index > appliedIndex && index < healIndex)
-      .flatMap(({ index, completion, outcome: heal }) => {
-        const healed = left.filter((node) => affectedTargets(heal)?.includes(node));
-        left = left.filter((node) => !healed.includes(node));
-        const end = { to: history.time(completion), healIndex: index, endIndex: completion };
-        return healed.length === 0 ? [] : { ...only(healed), ...end };
-      });
-    return earlier.length === 0 ? span : [...earlier, only(left)];
+function joinParts(history: History, { band, call, from, struckAt, endOn }: Injection): FaultSpan {
+  const targets = affectedTargets(call.outcome) ?? [];
+  const parts = (targets.length === 0 ? [[]] : targets.map((node) => [node])).map((nodes): FaultPart => {
+    const end = endOn(nodes[0]);
+    return { ...end, nodes, to: history.time(end.heal?.completion ?? history.length - 1) };
   });
-}
-
-/** The call after which the fault is left on none of its nodes. */
-function healOf(
-  start: FaultCall,
-  history: History,
-  band: FaultBandLike,
-  calls: readonly FaultCall[],
-): FaultCall | undefined {
-  let left = (start.outcome.evidence.nodes && affectedTargets(start.outcome)) ?? [];
-  return calls.find(({ f, index, outcome }) => {
-    if (index <= start.completion) return false;
-    if (!band.to.includes(f)) return band.from.includes(f) && outcome.evidence.replaces === true;
-    // A word such as `one` heals only the nodes that it chose.
-    const value = history.value(index) ?? 'all';
-    const named = value === 'all' || Array.isArray(value) ? value : outcome.evidence.targets;
-    left = Array.isArray(named) ? left.filter((node) => !named.includes(node)) : [];
-    return left.length === 0;
-  });
+  const healedAt = ({ heal }: FaultPart): number => heal?.completion ?? Infinity;
+  const { heal, to } = parts.reduce((last, part) => (healedAt(part) > healedAt(last) ? part : last));
+  const value = history.value(call.index);
+  return {
+    fault: band.name,
+    from,
+    struckAt,
+    to,
+    startIndex: call.index,
+    appliedIndex: call.completion,
+    ...(heal && { healIndex: heal.index, endIndex: heal.completion }),
+    ...(value !== undefined && { value }),
+    outcome: call.outcome,
+    parts,
+  };
 }
 
 type PhaseName = 'warm-up' | 'main' | 'recovery' | 'final';

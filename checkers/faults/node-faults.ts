@@ -4,6 +4,7 @@ import type { History } from '../history/history.ts';
 import { cutOffNodes, hears, lostPeers } from './connectivity.ts';
 import type { Evidence, NodeEvidence } from './fault-record.ts';
 import { type FaultBandLike, type FaultCall, faultCalls, whyWithoutEffect } from './fault-spans.ts';
+import { traceInjections } from './fault-timeline.ts';
 
 /**
  * `dead`, `paused`: the state of its program. `cut-off`: the node and those that it can reach are not a majority. `links`: some
@@ -26,6 +27,8 @@ export interface NodeSpan {
 
 export interface FaultOfNode extends NodeSpan {
   readonly node: string;
+  /** When it struck, which is where reports begin it. Verdicts use `from`, the invocation of the injection. */
+  readonly struckAt: number;
   /** The invocation and the completion of the injection. */
   readonly startIndex: number;
   readonly appliedIndex: number;
@@ -43,55 +46,23 @@ export function nodeFaults(
   nodes: readonly string[],
   end: number,
 ): FaultOfNode[] {
-  const calls = faultCalls(history);
-  return bands.flatMap((band) => spansOf(history, calls, band, nodes, end));
-}
-
-function spansOf(
-  history: History,
-  calls: readonly FaultCall[],
-  band: FaultBandLike,
-  nodes: readonly string[],
-  end: number,
-): FaultOfNode[] {
-  return calls.flatMap((call, place) => {
-    if (!band.from.includes(call.f)) return [];
-    return hitBy(call, nodes, band).map((hit): FaultOfNode => {
-      const { heal, last } = findEnd(calls, place, band, hit);
-      // A process that was restarted by its supervisor came back at an unknown time.
-      const cameBack = isStopped(hit) && last !== undefined && sightOf(last, hit.node)?.was === 'running';
+  return traceInjections(history, faultCalls(history), bands).flatMap(({ band, call, struckAt, endOn }) =>
+    hitBy(call, nodes, band).map((hit): FaultOfNode => {
+      const { firstAttempt, recovery, cameBack } = endOn(hit.node);
       return {
         ...hit,
         fault: band.name,
         from: history.time(call.index),
-        to: last === undefined ? end : history.time(last.completion),
+        struckAt,
+        to: recovery === undefined ? end : history.time(recovery.completion),
         startIndex: call.index,
         appliedIndex: call.completion,
-        ...(heal && { healIndex: heal.index }),
-        ...(last && { endIndex: last.completion }),
+        ...(firstAttempt && { healIndex: firstAttempt.index }),
+        ...(recovery && { endIndex: recovery.completion }),
         isConfirmed: !cameBack && whyWithoutEffect(call.outcome) === undefined,
       };
-    });
-  });
-}
-
-/** The first later call that may have ended the fault on the node, and the one that did. `calls` are sorted by completion. */
-function findEnd(
-  calls: readonly FaultCall[],
-  place: number,
-  band: FaultBandLike,
-  hit: Hit,
-): { readonly heal?: FaultCall | undefined; readonly last?: FaultCall } {
-  const injected = calls[place]?.completion ?? 0;
-  let heal: FaultCall | undefined;
-  for (let later = place + 1; later < calls.length; later++) {
-    const call = calls[later] as FaultCall;
-    if (call.index < injected) continue;
-    if (ends(call, band, hit)) return { heal: heal ?? call, last: call };
-    const status = sightOf(call, hit.node)?.status ?? call.outcome.status;
-    if (band.to.includes(call.f) && status === 'failed') heal ??= call;
-  }
-  return { heal };
+    }),
+  );
 }
 
 type Hit = Pick<FaultOfNode, 'node' | 'kind' | 'what' | 'short'>;
@@ -105,7 +76,7 @@ function hitBy({ outcome }: FaultCall, nodes: readonly string[], band: FaultBand
       const seen = observations[node];
       // Running another version does not impair a node.
       if (seen?.status !== 'applied' || seen.version !== undefined) return [];
-      return [{ node, ...sightKind(seen, evidence['clock-offsets'] !== undefined, band.name) }];
+      return [{ node, ...describeEffect(seen, evidence['clock-offsets'] !== undefined, band.name) }];
     });
   }
   if (status !== 'applied') return [];
@@ -169,7 +140,7 @@ const directions = [
   },
 ] as const;
 
-function sightKind(seen: NodeEvidence, isClock: boolean, fault: string): Omit<Hit, 'node'> {
+function describeEffect(seen: NodeEvidence, isClock: boolean, fault: string): Omit<Hit, 'node'> {
   if (isClock) return { kind: 'clock', ...clockChange(seen) };
   if (seen.program !== undefined) return { kind: 'other', what: `${fault} ${seen.program}` };
   if (seen.now === 'dead')
@@ -196,29 +167,4 @@ function clockChange({ byMs, rate, deltaMs }: NodeEvidence): Pick<Hit, 'what' | 
 
 function roundedSeconds(ms: number): string {
   return `${Number((ms / 1000).toPrecision(3))} s`;
-}
-
-function ends(call: FaultCall, band: FaultBandLike, hit: Hit): boolean {
-  const { status, evidence } = call.outcome;
-  const seen = sightOf(call, hit.node);
-  // Another fault's heal can restart or resume the node too.
-  if (isStopped(hit) && (seen?.was === 'running' || seen?.now === 'running')) return true;
-  if (band.from.includes(call.f)) {
-    // A new partition or clock setting replaces the previous one.
-    return hit.kind === 'clock'
-      ? seen?.status === 'applied'
-      : status === 'applied' && evidence.replaces === true;
-  }
-  if (!band.to.includes(call.f)) return false;
-  // A heal without evidence for single nodes applies to all.
-  return (evidence.nodes === undefined ? status : seen?.status) === 'applied';
-}
-
-function isStopped({ kind }: Hit): boolean {
-  return kind === 'dead' || kind === 'paused';
-}
-
-/** What the call observed on the node. */
-function sightOf({ outcome }: FaultCall, node: string): NodeEvidence | undefined {
-  return outcome.evidence.nodes?.[node];
 }

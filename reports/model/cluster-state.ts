@@ -1,15 +1,13 @@
 // The cluster at one moment: who led, who was down, and which links were cut in which direction.
 
-import type { FaultSpan } from '../../checkers/faults/fault-spans.ts';
-import { isStorm } from '../../checkers/faults/fault-spans.ts';
+import { abandonedSpans } from '../../checkers/faults/abandoned-kills.ts';
+import { type FaultSpan, faultSpans, isStorm } from '../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { groupBy } from '../../harness/core/group-by.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { abandonedOutages } from './abandoned-outages.ts';
 import { linksIn } from './fault-words.ts';
 import { type LeadSpan, timelinesOf } from './node-timelines.ts';
-import { struckSpans } from './struck-spans.ts';
 
 export interface NodeState {
   readonly node: string;
@@ -31,17 +29,17 @@ export interface ClusterState {
 export function clusterAt(run: TestRun, time: number): ClusterState {
   const { history, plan } = run;
   const isBefore = (index: number | undefined): boolean => index !== undefined && history.time(index) <= time;
-  const struck = struckSpans(history, plan.faults);
-  const spans = struck.filter((span) => !isStorm(span) && span.from <= time && time <= span.to);
+  const spans = faultSpans(history, plan.faults).filter(
+    (span) => !isStorm(span) && span.struckAt <= time && time <= span.to,
+  );
   const cuts = new Map(
     spans.map((span) => [span.startIndex, cutLinks(span, plan.nodes, isBefore(span.appliedIndex))]),
   );
   const links = [...cuts.values()].flat();
-  const starts = new Map(struck.map(({ startIndex, from }) => [startIndex, from]));
   const active = nodeFaults(history, plan.faults, plan.nodes, Infinity).filter(
-    ({ startIndex, from, to }) => (starts.get(startIndex) ?? from) <= time && time < to,
+    ({ struckAt, to }) => struckAt <= time && time < to,
   );
-  const outages = abandonedOutages(history, time, time);
+  const outages = abandonedSpans(history, plan.faults, { from: time, to: time });
   const nodes = timelinesOf(run).map(({ node, leads }): NodeState => {
     const own = active.filter((fault) => fault.node === node);
     const [dead, paused] = ['dead', 'paused'].map((kind) => own.find((fault) => fault.kind === kind));

@@ -9,7 +9,7 @@ import {
   affectedTargets,
   type FaultSpan,
   faultCalls,
-  spansByHeal,
+  faultSpans,
   whyWithoutEffect,
 } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -20,7 +20,6 @@ import { parseForced } from '../../harness/nemesis/targets.ts';
 import { wordsOf } from '../text/evidence-text.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';
-import { struckSpans } from './struck-spans.ts';
 
 export type FaultStatus = 'applied' | 'skipped' | 'failed' | 'unknown';
 
@@ -147,7 +146,7 @@ export interface ShadedSpan {
   readonly met: readonly string[];
   /** Short names of the targets, for labels: `n5`, or `bridge` for a partition that isolates no minority. */
   readonly targets: readonly string[];
-  /** If it has several injections: consecutive periods that cover it, split wherever its targets changed. */
+  /** If its targets changed or were replaced: consecutive periods that cover it. */
   readonly stages?: readonly FaultStage[];
 }
 
@@ -157,100 +156,77 @@ export interface FaultStage {
   readonly targets: readonly string[];
 }
 
-/** A new injection adds its targets to the active ones, unless it replaces them. */
-function withStage(
-  stages: readonly FaultStage[],
-  next: FaultStage,
-  replaces: boolean,
-): readonly FaultStage[] {
-  const last = stages.at(-1) ?? next;
-  const to = Math.max(last.to, next.to);
-  const isSwitch = replaces || next.from >= last.to;
-  const targets = isSwitch ? next.targets : [...new Set([...last.targets, ...next.targets])];
-  if (!isSwitch && targets.length === last.targets.length) return [...stages.slice(0, -1), { ...last, to }];
-  return [...stages.slice(0, -1), { ...last, to: next.from }, { from: next.from, to, targets }];
-}
-
 /** The spans of all faults by start. Overlapping spans of a fault are merged, because darker shading would have no meaning. */
 export function shadedSpans(history: History, bands: readonly FaultBand[]): readonly ShadedSpan[] {
-  const last = new Map<string, number>();
-  const shaded: ShadedSpan[] = [];
-  for (const { fault, from, to, endIndex, outcome } of struckSpans(history, bands)) {
-    const descriptions = describeTargets(outcome);
-    const targets = targetNames(outcome);
-    const isHealed = endIndex !== undefined;
-    const hasNoEffect = whyWithoutEffect(outcome) !== undefined;
-    const at = last.get(fault);
-    const before = at === undefined ? undefined : shaded[at];
-    if (at !== undefined && before !== undefined && from <= before.to) {
-      shaded[at] = {
-        ...before,
-        to: Math.max(to, before.to),
-        isHealed: before.isHealed && isHealed,
-        hasNoEffect: before.hasNoEffect === true && hasNoEffect,
-        harms: before.harms + 1,
-        met: [...new Set([...before.met, ...descriptions])],
-        targets: [...new Set([...before.targets, ...targets])],
-        stages: withStage(
-          before.stages ?? [{ from: before.from, to: before.to, targets: before.targets }],
-          { from, to, targets },
-          outcome.evidence.replaces === true,
-        ),
-      };
-      continue;
+  const groups: { readonly name: string; readonly from: number; to: number; spans: FaultSpan[] }[] = [];
+  for (const span of faultSpans(history, bands).sort((a, b) => a.struckAt - b.struckAt)) {
+    const group = groups.findLast(({ name }) => name === span.fault);
+    if (group === undefined || span.struckAt > group.to) {
+      groups.push({ name: span.fault, from: span.struckAt, to: span.to, spans: [span] });
+    } else {
+      group.to = Math.max(group.to, span.to);
+      group.spans.push(span);
     }
-    last.set(fault, shaded.length);
-    const colour = bands.find((band) => band.name === fault)?.colour ?? '';
-    shaded.push({
-      name: fault,
-      colour,
-      from,
-      to,
-      isHealed,
-      harms: 1,
-      met: descriptions,
-      targets,
-      ...(hasNoEffect && { hasNoEffect }),
-    });
   }
-  const periods = spansByHeal(history, bands);
-  return shaded.map((span) => withoutHealed(span, periods));
+  return groups.map(({ spans, ...group }) => {
+    const periods = spans.flatMap((span) => listPeriods(span, spans));
+    const stages = splitIntoStages(periods);
+    return {
+      ...group,
+      colour: bands.find(({ name }) => name === group.name)?.colour ?? '',
+      isHealed: spans.every(({ endIndex }) => endIndex !== undefined),
+      harms: spans.length,
+      met: [...new Set(spans.flatMap(({ outcome }) => describeTargets(outcome)))],
+      targets: joinTargets(periods),
+      ...(spans.every(({ outcome }) => whyWithoutEffect(outcome) !== undefined) && { hasNoEffect: true }),
+      ...(stages.length > 1 && { stages }),
+    };
+  });
 }
 
-/** Ends a stage wherever one of its nodes is healed before the others. */
-function withoutHealed(span: ShadedSpan, all: readonly FaultSpan[]): ShadedSpan {
-  const periods = all.filter(
-    ({ fault, from, to }) => fault === span.name && from <= span.to && to >= span.from,
-  );
+/** One period for each part. An injection that replaces this one takes over when it strikes. */
+function listPeriods(
+  { struckAt, healIndex, outcome, parts }: FaultSpan,
+  others: readonly FaultSpan[],
+): FaultStage[] {
+  const next = others.find(({ startIndex }) => startIndex === healIndex);
+  return parts.map(({ nodes, to }) => ({
+    from: struckAt,
+    to: Math.min(to, next?.struckAt ?? to),
+    targets: targetNames(outcome, nodes),
+  }));
+}
+
+/** A stage ends where the targets change, or where all of its periods end. */
+function splitIntoStages(periods: readonly FaultStage[]): FaultStage[] {
+  const times = [...new Set(periods.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b);
   const stages: FaultStage[] = [];
-  for (const stage of span.stages ?? [span]) {
-    const ends = periods.map(({ to }) => to).filter((to) => stage.from < to && to < stage.to);
-    let from = stage.from;
-    for (const to of [...new Set(ends), stage.to].toSorted((a, b) => a - b)) {
-      const active = periods
-        .filter((each) => each.from <= to && each.to >= to)
-        .flatMap(({ outcome }) => targetNames(outcome));
-      const targets = stage.targets.filter((target) => active.includes(target));
-      const same =
-        from > stage.from && stages.at(-1)?.targets.length === targets.length ? stages.pop() : undefined;
-      stages.push({ from: same?.from ?? from, to, targets });
-      from = to;
-    }
+  for (const [i, to] of times.slice(1).entries()) {
+    const from = times[i] as number;
+    const active = periods.filter((period) => period.from <= from && to <= period.to);
+    const targets = joinTargets(active);
+    const last = stages.at(-1);
+    const goesOn = last?.targets.join() === targets.join() && active.some((period) => period.from < from);
+    if (goesOn) stages[stages.length - 1] = { ...last, to };
+    else stages.push({ from, to, targets });
   }
-  return stages.length > (span.stages?.length ?? 1) ? { ...span, stages } : span;
+  return stages;
+}
+
+function joinTargets(periods: readonly FaultStage[]): string[] {
+  return [...new Set(periods.flatMap(({ targets }) => targets))];
 }
 
 /** The names of the nodes, or the description of a partition: `the leader n1 is alone`. */
-export function describeTargets(outcome: FaultSpan['outcome']): string[] {
+export function describeTargets(outcome: FaultSpan['outcome'], nodes = affectedTargets(outcome)): string[] {
   const { note, program } = outcome.evidence;
-  const text = wordsOf(affectedTargets(outcome) ?? note, 200);
+  const text = wordsOf(nodes ?? note, 200);
   if (text === '') return [];
   return [program === undefined ? text : `${wordsOf(program)} on ${text}`];
 }
 
-function targetNames(outcome: FaultSpan['outcome']): string[] {
-  const names = outcome.evidence.grudge ? partitionNames(outcome.evidence) : affectedTargets(outcome);
-  return (names ?? []).map((name) => safeLine(shortened(name, 40)));
+function targetNames({ evidence }: FaultSpan['outcome'], nodes: readonly string[]): string[] {
+  return (evidence.grudge ? partitionNames(evidence) : nodes).map((name) => safeLine(shortened(name, 40)));
 }
 
 /** The nodes that are cut off, if they are fewer than the others. Otherwise the shape. */

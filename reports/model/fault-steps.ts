@@ -1,5 +1,6 @@
 // Lists what the faults of a run did, and when, as steps of the sentence that `why` prints.
 
+import { abandonedSpans } from '../../checkers/faults/abandoned-kills.ts';
 import {
   type FaultCall,
   type FaultSpan,
@@ -12,10 +13,8 @@ import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
-import { pushTo } from '../../checkers/push-to.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { safeLine } from '../text/safe-text.ts';
-import { abandonedOutages, revives } from './abandoned-outages.ts';
 import { attemptText, type FaultWords, faultWords } from './fault-words.ts';
 import { type NodeStrip, timelinesOf } from './node-timelines.ts';
 
@@ -63,7 +62,7 @@ export function faultSteps(
       text,
     }));
     if (replacedBy(span) !== undefined) return injected;
-    const heals = [...healsOf(span, words, calls)].flatMap(([{ index, completion, outcome }, healed]) => {
+    const heals = [...groupByHeal(span, words)].flatMap(([{ index, completion, outcome }, healed]) => {
       const text = words.heal(healed, outcome);
       const time = history.time(index);
       // The violation may not have met its effect yet. A stopped node, however, answers only once it is healed.
@@ -79,12 +78,14 @@ export function faultSteps(
     omitted === 0
       ? []
       : [{ at: Math.min(...steps.map(({ at }) => at)), text: `after ${omitted} earlier faults` }];
-  const abandoned = abandonedOutages(history, since, until).flatMap(({ node, from, to }): TimedStep[] => [
-    { at: from, text: `kill ${node} (for a corruption that was then skipped)` },
-    ...(to < until
-      ? [{ at: to, text: `restart ${node}${lengthText(to - from)}`, isHeal: true as const }]
-      : []),
-  ]);
+  const abandoned = abandonedSpans(history, plan.faults, { from: since, to: until }).flatMap(
+    ({ node, from, to }): TimedStep[] => [
+      { at: from, text: `kill ${node} (for a corruption that was then skipped)` },
+      ...(to < until
+        ? [{ at: to, text: `restart ${node}${lengthText(to - from)}`, isHeal: true as const }]
+        : []),
+    ],
+  );
   return [...others, ...steps, ...abandoned, ...unconfirmedSteps(run, calls, since, until)].map((step) => ({
     ...step,
     text: safeLine(step.text),
@@ -139,18 +140,16 @@ function unconfirmedSteps(
 }
 
 /** For each heal, the nodes that it restored. Another fault's heal may restart or resume a node before its own does. */
-export function healsOf(
-  { appliedIndex, healIndex }: FaultSpan,
-  { nodes, stopsNodes }: FaultWords,
-  calls: readonly FaultCall[],
-): ReadonlyMap<FaultCall, readonly string[]> {
-  const own = calls.find(({ index }) => index === healIndex);
-  if (nodes.length === 0 || !stopsNodes) return new Map(own === undefined ? [] : [[own, nodes]]);
+export function groupByHeal(
+  { parts, healIndex = Infinity }: FaultSpan,
+  { stopsNodes }: FaultWords,
+): Map<FaultCall, string[]> {
+  const lastHeal = parts.find(({ heal }) => heal?.index === healIndex)?.heal;
   const heals = new Map<FaultCall, string[]>();
-  for (const node of nodes) {
-    const reviving = calls.find((call) => call.completion > appliedIndex && revives(call, node));
-    const first = reviving !== undefined && reviving.index < (own?.index ?? Infinity) ? reviving : own;
-    if (first !== undefined) pushTo(heals, first, node);
+  for (const { nodes, recovery, cameBack } of parts) {
+    const isEarly = stopsNodes && !cameBack && recovery !== undefined && recovery.index < healIndex;
+    const call = isEarly ? recovery : lastHeal;
+    if (call !== undefined) heals.set(call, [...(heals.get(call) ?? []), ...nodes]);
   }
   return heals;
 }

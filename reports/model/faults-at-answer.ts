@@ -1,14 +1,14 @@
 // Lists the faults that a wrong answer may have to do with.
 
-import { type FaultSpan, isStorm, spansByHeal } from '../../checkers/faults/fault-spans.ts';
+import { abandonedSpans } from '../../checkers/faults/abandoned-kills.ts';
+import { type FaultSpan, faultSpans, isStorm } from '../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { plural } from '../../checkers/plural.ts';
+import { groupBy } from '../../harness/core/group-by.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { abandonedOutages } from './abandoned-outages.ts';
 import { describeTargets, spanText } from './fault-history.ts';
 import type { Incident } from './incident.ts';
-import { struckSpans } from './struck-spans.ts';
 
 /** Hundreds of faults may come and go between a write and the read that misses it. */
 const maxInactive = 4;
@@ -27,22 +27,34 @@ export function describeFaultsBetween(
   { node, time = period.to }: Partial<Incident> = {},
 ): string[] {
   const own = nodeFaults(history, plan.faults, plan.nodes, Infinity).filter((fault) => fault.node === node);
-  const reachOf = ({ startIndex, outcome: { evidence } }: FaultSpan): number => {
+  const findReach = (
+    { startIndex, outcome: { evidence } }: FaultSpan,
+    targets?: readonly string[],
+  ): number => {
     const hit = own.find((fault) => fault.startIndex === startIndex);
     if (hit === undefined) return reach.others;
     if (evidence.grudge !== undefined) return hit.kind === 'cut-off' ? reach.node : reach.someLinks;
-    return evidence.targets?.includes(hit.node) === false ? reach.others : reach.node;
+    return targets?.includes(hit.node) === false ? reach.others : reach.node;
   };
-  const injected = struckSpans(history, plan.faults, spansByHeal)
-    .filter((span) => !isStorm(span) && span.from <= period.to && span.to >= period.from)
-    .map((span) => ({
-      ...span,
-      name: span.fault,
-      isHealed: span.endIndex !== undefined,
-      met: describeTargets(span.outcome),
-      reach: reachOf(span),
-    }));
-  const abandoned = abandonedOutages(history, period.from, period.to).map((outage) => ({
+  const injected = faultSpans(history, plan.faults)
+    .filter((span) => !isStorm(span))
+    .sort((a, b) => a.struckAt - b.struckAt)
+    .flatMap((span) => {
+      const parts = span.parts.toSorted((a, b) => a.to - b.to);
+      return [...groupBy(parts, ({ heal }) => heal)].map(([heal, healed]) => {
+        const targets = span.outcome.evidence.targets && healed.flatMap(({ nodes }) => nodes);
+        return {
+          name: span.fault,
+          from: span.struckAt,
+          to: heal === undefined ? span.to : history.time(heal.completion),
+          isHealed: heal !== undefined,
+          met: describeTargets(span.outcome, targets),
+          reach: findReach(span, targets),
+        };
+      });
+    })
+    .filter(({ from, to }) => from <= period.to && to >= period.from);
+  const abandoned = abandonedSpans(history, plan.faults, period).map((outage) => ({
     ...outage,
     name: 'kill for a skipped corruption',
     isHealed: outage.to < Infinity,

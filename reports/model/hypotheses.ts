@@ -2,6 +2,7 @@
 
 import { isGoneAfterWrite } from '../../checkers/consistency/lasting-loss.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
+import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../checkers/known-violations.ts';
@@ -14,7 +15,6 @@ import { leaderBases } from './leader-bases.ts';
 import { type FaultAtOperation, maxPollDelayNanos, type NodeStates } from './node-states.ts';
 import { openWriters } from './open-writers.ts';
 import { isImported } from './run-facts.ts';
-import { struckSpans } from './struck-spans.ts';
 import { unconnectedNodes } from './unconnected-nodes.ts';
 import { certainAt } from './wrong-answers.ts';
 
@@ -186,8 +186,8 @@ function mayHave(premise: Premise, run: TestRun, counterexample: Counterexample)
   );
   if (premise === 'fault') return begun.length > 0;
   // A restart that was over before the first operation, or struck after the last, has lost nothing of these operations.
-  const unrelated = struckSpans(run.history, run.plan.faults).filter(
-    ({ from, to }) => to < counterexample.from || from > time,
+  const unrelated = faultSpans(run.history, run.plan.faults).filter(
+    ({ struckAt, to }) => to < counterexample.from || struckAt > time,
   );
   return begun.some(
     ({ band, index }) =>

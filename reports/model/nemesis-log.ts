@@ -1,15 +1,14 @@
 // One sentence for each fault of a run: what it did, and when it ended. The probes' measurements stay in the history.
 
-import { callBegunBy, type FaultSpan, faultCalls } from '../../checkers/faults/fault-spans.ts';
+import { callBegunBy, type FaultSpan, faultCalls, faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { safeLine } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';
 import { asSentence } from './describe-violation.ts';
 import { type FaultAction, faultActions } from './fault-history.ts';
-import { healsOf, placeText } from './fault-steps.ts';
+import { groupByHeal, placeText } from './fault-steps.ts';
 import { attemptText, faultWords } from './fault-words.ts';
-import { struckSpans } from './struck-spans.ts';
 
 export interface LoggedFault extends FaultAction {
   readonly sentence: string;
@@ -20,14 +19,14 @@ const maxReasonLength = 300;
 /** By time. A heal or a wait gets an entry of its own only if it went wrong. */
 export function nemesisLog(run: TestRun): readonly LoggedFault[] {
   const { history, plan } = run;
-  const spans = new Map(struckSpans(history, plan.faults).map((span) => [span.appliedIndex, span]));
+  const spans = new Map(faultSpans(history, plan.faults).map((span) => [span.appliedIndex, span]));
   return faultActions(history, plan.faults)
     .filter((action) => !isRoutine(action))
     .map((action) => {
       const span = spans.get(history.partner(action.index));
       const deed = span === undefined ? callText(action, run) : faultText(span, run);
       const sentence = asSentence(safeLine(deed + reasonText(action, span !== undefined)));
-      return { ...action, from: span?.from ?? action.from, sentence };
+      return { ...action, from: span?.struckAt ?? action.from, sentence };
     })
     .sort((a, b) => a.from - b.from);
 }
@@ -44,7 +43,7 @@ function faultText(span: FaultSpan, run: TestRun): string {
   const words = faultWords(history.f(span.appliedIndex), span.fault, span.outcome);
   const { harm, next = [], selfHeal } = words;
   const injections = plan.faults.find(({ name }) => name === span.fault)?.from ?? [];
-  const heals = [...healsOf(span, words, calls)].flatMap(([{ f, completion, outcome }, healed]) => {
+  const heals = [...groupByHeal(span, words)].flatMap(([{ f, completion, outcome }, healed]) => {
     const text = injections.includes(f) ? `switch to the next ${span.fault}` : words.heal(healed, outcome);
     return text === undefined ? [] : `${text} at ${momentText(history.time(completion), 2)}`;
   });

@@ -11,7 +11,6 @@ import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { durationText, momentText } from '../text/time-text.ts';
 import { incidentOf } from './incident.ts';
 import { type LeadSpan, type NodeStrip, timelinesOf } from './node-timelines.ts';
-import { struckSpans } from './struck-spans.ts';
 
 /** When an operation ran, relative to a fault of its node. */
 export type Timing = 'before' | 'injecting' | 'during' | 'overlapping' | 'healing' | 'after';
@@ -48,11 +47,7 @@ export function nodeStates(run: TestRun, counterexample: Counterexample): NodeSt
   const { history, plan } = run;
   const culprit = counterexample.operations.find(({ id }) => id === counterexample.culprit);
   if (culprit === undefined || culprit.completedAt === Infinity) return { faults: [], rivals: [] };
-  const starts = new Map(struckSpans(history, plan.faults).map(({ startIndex, from }) => [startIndex, from]));
-  const all = nodeFaults(history, plan.faults, plan.nodes, history.time(history.length - 1)).map((fault) => ({
-    ...fault,
-    from: starts.get(fault.startIndex) ?? fault.from,
-  }));
+  const all = nodeFaults(history, plan.faults, plan.nodes, history.time(history.length - 1));
   const others = counterexample.operations.filter((one) => one !== culprit && one.completedAt !== Infinity);
   const incident = incidentOf(history, counterexample);
   const near = [culprit, ...others]
@@ -84,8 +79,8 @@ function nearestFaults(
     .filter(({ node, kind }) => node === operation.node && kind !== 'links')
     .filter(({ isConfirmed, startIndex }) => isConfirmed && startIndex < culprit.completedAt)
     // A call may wait for its moment until after the answer.
-    .filter(({ from }) => from <= history.time(culprit.completedAt))
-    .map((fault): FaultAtOperation => ({ operation, fault, ...timingOf(history, operation, fault) }))
+    .filter(({ struckAt }) => struckAt <= history.time(culprit.completedAt))
+    .map((fault): FaultAtOperation => ({ operation, fault, ...relateToFault(history, operation, fault) }))
     .filter(({ timing, gap }) => gap <= maxFaultGapNanos && (timing !== 'after' || operation === culprit))
     // A stopped node cannot answer, so the client must have reached another one.
     .filter(({ fault, timing }) => timing !== 'during' || !['dead', 'paused'].includes(fault.kind))
@@ -93,15 +88,15 @@ function nearestFaults(
   return near.filter(({ fault }, i) => near.findIndex((one) => one.fault.kind === fault.kind) === i);
 }
 
-function timingOf(
+function relateToFault(
   history: History,
   { invokedAt, completedAt }: Operation,
-  { from, startIndex, appliedIndex, healIndex = Infinity, endIndex = Infinity }: FaultOfNode,
+  { struckAt, startIndex, appliedIndex, healIndex = Infinity, endIndex = Infinity }: FaultOfNode,
 ): Pick<FaultAtOperation, 'timing' | 'gap'> {
   // A kill that waits for a busy moment strikes long after its call began.
-  const isWaiting = from === history.time(appliedIndex) && history.time(completedAt) < from;
+  const isWaiting = struckAt === history.time(appliedIndex) && history.time(completedAt) < struckAt;
   if (completedAt < startIndex || isWaiting)
-    return { timing: 'before', gap: from - history.time(completedAt) };
+    return { timing: 'before', gap: struckAt - history.time(completedAt) };
   if (invokedAt > endIndex) return { timing: 'after', gap: history.time(invokedAt) - history.time(endIndex) };
   if (completedAt < appliedIndex) return { timing: 'injecting', gap: 0 };
   if (invokedAt > healIndex) return { timing: 'healing', gap: 0 };
@@ -179,10 +174,13 @@ const stateTexts: Readonly<Record<NodeFaultKind, string>> = {
 };
 
 /** The faults at the time of the counterexample are already listed with their periods. */
-function faultText({ kind, fault, what, from, to, endIndex }: FaultOfNode, shown: Counterexample): string {
+function faultText(
+  { kind, fault, what, struckAt, to, endIndex }: FaultOfNode,
+  shown: Counterexample,
+): string {
   const cause = kind === 'clock' || kind === 'other' ? what : fault;
-  if (from <= shown.to && to >= shown.from) return cause;
-  return `${cause}, ${momentText(from, 1)} to ${endIndex === undefined ? 'the end' : momentText(to, 1)}`;
+  if (struckAt <= shown.to && to >= shown.from) return cause;
+  return `${cause}, ${momentText(struckAt, 1)} to ${endIndex === undefined ? 'the end' : momentText(to, 1)}`;
 }
 
 function timingText({ operation: { id }, fault: { node, kind }, timing, gap }: FaultAtOperation): string {

@@ -1,6 +1,5 @@
 // Each node's state over the run: when its process was running, which nodes it could reach, whether its clock was skewed,
-// and whether it claimed leadership. Derived from the nemesis's evidence, using the widest possible spans, and from the
-// leaders polled during the run.
+// and whether it claimed leadership. Derived from the nemesis's evidence, and from the leaders polled during the run.
 
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts';
@@ -51,12 +50,12 @@ export function nodeTimelines(history: History, { nodes, bands, leaders, end }: 
     node,
     spans: spans
       .filter((span) => span.node === node)
-      .map(({ kind, fault, what, short, from, to }) => ({
+      .map(({ kind, fault, what, short, struckAt, to }) => ({
         kind,
         fault,
         what,
         ...defined({ short }),
-        from,
+        from: struckAt,
         to,
       }))
       .sort((a, b) => a.from - b.from),

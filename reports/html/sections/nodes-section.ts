@@ -6,7 +6,6 @@ import { withMissingNodes } from '../../model/missing-nodes.ts';
 import { nodeEvents } from '../../model/node-events.ts';
 import { timedViolations } from '../../model/node-logs.ts';
 import { type NodeStrip, timelinesOf } from '../../model/node-timelines.ts';
-import { withStruckSpans } from '../../model/struck-spans.ts';
 import { certainAt } from '../../model/wrong-answers.ts';
 import { type Html, html } from '../escape.ts';
 import { type Bar, type NodesPicture, nodesLegend } from '../pictures/nodes-picture.ts';
@@ -30,7 +29,7 @@ function nodeStates(view: RunView): Html | undefined {
   const { run, facts } = view;
   const { history, result } = run;
   const events = nodeEvents(run);
-  const strips = withMissingNodes(withStruckSpans(timelinesOf(run), run), run).map((strip) => ({
+  const strips = withMissingNodes(timelinesOf(run), run).map((strip) => ({
     ...strip,
     events: events.filter(({ node }) => node === strip.node),
   }));
