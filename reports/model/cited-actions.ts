@@ -5,6 +5,7 @@ import { actions, type Failure, stepSignature } from '../../checkers/actions/ste
 import type { History } from '../../checkers/history/history.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { findDetails } from '../../harness/verdict/check-details.ts';
 import { shortened } from '../text/safe-text.ts';
 import { durationText } from '../text/time-text.ts';
 import { type ShadedSpan, shadedSpans } from './fault-history.ts';
@@ -37,10 +38,7 @@ export function splitAtIds(text: string): readonly Piece[] {
 
 /** Undefined for other workloads. */
 export function stepReports({ plan, result }: TestRun): readonly StepReport[] | undefined {
-  const details = result.parts?.[actions]?.details;
-  return plan.checker?.checker === actions && Array.isArray(details)
-    ? (details as readonly StepReport[])
-    : undefined;
+  return plan.checker?.checker === actions ? findDetails(result, actions) : undefined;
 }
 
 /** In order of invocation. Empty unless every such number is the ID of an earlier action, since they may be counts or amounts. */

@@ -1,7 +1,7 @@
 // Log lines that must never appear, with the lines around them.
 
 import type { CheckResult } from '../../checkers/checker.ts';
-import type { ForbiddenLine } from '../../harness/facts/recorded-facts.ts';
+import { findDetails } from '../../harness/verdict/check-details.ts';
 
 const maxExcerpts = 3;
 
@@ -11,10 +11,8 @@ export interface LogExcerpt {
   readonly lines: readonly string[];
 }
 
-export function forbiddenLogExcerpts({ parts }: CheckResult): LogExcerpt[] {
-  const found = parts?.['logs'];
-  if (found?.validity !== 'invalid') return [];
-  return (found.details as unknown as readonly ForbiddenLine[])
+export function forbiddenLogExcerpts(result: CheckResult): LogExcerpt[] {
+  return (findDetails(result, 'logs') ?? [])
     .slice(0, maxExcerpts)
     .map(({ node, file, line, context }) => ({ place: `${node}, ${file}:${line}`, lines: context }));
 }

@@ -2,13 +2,12 @@
 
 import type { NodeSpan } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { type NodesDetails, nodesCheck } from '../../harness/verdict/checks/recovery.ts';
+import { findDetails } from '../../harness/verdict/check-details.ts';
 import type { NodeStrip } from './node-timelines.ts';
 
 export function withMissingNodes(strips: readonly NodeStrip[], { history, result }: TestRun): NodeStrip[] {
-  const { down = [], behind = [] } = Object(result.parts?.[nodesCheck]?.details) as Partial<NodesDetails>;
+  const { down = [], behind = [] } = findDetails(result, 'nodes') ?? {};
   const end = history.length === 0 ? 0 : history.time(history.length - 1);
   return strips.map((strip) =>
     down.includes(strip.node) && !behind.includes(strip.node)
@@ -19,8 +18,7 @@ export function withMissingNodes(strips: readonly NodeStrip[], { history, result
 
 /** The node's last crash or answer. Without either, it was last seen working before its first fault. */
 function lastSignOfLife({ node, spans }: NodeStrip, history: History, result: TestRun['result']): number {
-  const crashes = [result.parts?.['crashes']?.details].flat().filter(isJsonObject);
-  const crashedAt = Number(crashes.findLast((exit) => exit['node'] === node)?.['time'] ?? 0);
+  const crashedAt = findDetails(result, 'crashes')?.findLast((crash) => crash.node === node)?.time ?? 0;
   for (let index = history.length - 1; index >= 0; index--)
     if (history.type(index) === 'ok' && history.node(index) === node)
       return Math.max(crashedAt, history.time(index));

@@ -2,8 +2,8 @@
 
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { findDetails } from '../../harness/verdict/check-details.ts';
 
 export interface NodeEvent {
   readonly kind: 'crash' | 'removed' | 'added' | 'unconfirmed';
@@ -21,13 +21,9 @@ const changes = new Map<string, 'removed' | 'added'>([
 ]);
 
 export function nodeEvents({ history, result }: Pick<TestRun, 'history' | 'result'>): readonly NodeEvent[] {
-  const exits = [result.parts?.['crashes']?.details].flat().filter(isJsonObject);
-  const crashes = exits.flatMap(({ node, time, site }): NodeEvent[] => {
-    if (typeof node !== 'string' || typeof time !== 'number') return [];
-    return [
-      { kind: 'crash', node, time, text: `${node} crashed${typeof site === 'string' ? ` (${site})` : ''}` },
-    ];
-  });
+  const crashes = (findDetails(result, 'crashes') ?? []).flatMap(({ node, time, site }): NodeEvent[] =>
+    time === undefined ? [] : [{ kind: 'crash', node, time, text: `${node} crashed (${site})` }],
+  );
   return [...crashes, ...membershipChanges(history)];
 }
 

@@ -17,6 +17,8 @@ import { isCompletion } from '../excuses/exit-excuses.ts';
 import { withPowerDamage } from '../excuses/power-damage.ts';
 import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
 
+export type Crash = ReturnType<typeof plainExit> & { readonly site: string };
+
 /** A job that completes before clients start does as planned, and so does a node that gives up while the run shuts down. */
 function unplannedExits(run: JudgedRun): readonly RecordedExit[] {
   const isShutdown = (exit: RecordedExit) => exit.stage === 'shutdown' && excuseExit(exit, run) !== undefined;
@@ -75,7 +77,7 @@ function crashResult(
     validity: 'invalid',
     summary: `${first.sentence}${exits.length > 1 ? ` (${exits.length} crashes in total)` : ''}`,
     violations,
-    details: exits.map((exit) => ({ ...plainExit(exit), site: crashSite(exit, nodes) })),
+    details: exits.map((exit): Crash => ({ ...plainExit(exit), site: crashSite(exit, nodes) })),
   };
 }
 

@@ -1,6 +1,7 @@
 // The assertions inside the store: failures first, then those that the run did not cover.
 
-import { type Assertion, assertionsPart, isCoverage } from '../../../harness/facts/assertions.ts';
+import { type Assertion, isCoverage } from '../../../harness/facts/assertions.ts';
+import { findDetails } from '../../../harness/verdict/check-details.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, prose } from '../escape.ts';
 import type { RunView } from '../run-view.ts';
@@ -8,16 +9,14 @@ import { table } from '../table.ts';
 
 /** Undefined if the store wrote no assertions. */
 export function assertionsSection({ run }: RunView): Html | undefined {
-  const assertions = run.result.parts?.[assertionsPart]?.details as unknown as
-    | readonly Assertion[]
-    | undefined;
-  if (!Array.isArray(assertions)) return undefined;
+  const assertions = findDetails(run.result, 'assertions');
+  if (assertions === undefined) return undefined;
   const rank = ({ example, passes }: Assertion): number =>
     example === undefined ? 1 + Math.sign(passes) : 0;
   return table(
     'Assertions in the store',
     ['Assertion', 'Kind', 'Result', 'Location'],
-    (assertions as readonly Assertion[])
+    assertions
       .toSorted((a, b) => rank(a) - rank(b))
       .map((each) =>
         [each.message, each.kind, resultOf(each), each.location ?? ''].map((text) =>

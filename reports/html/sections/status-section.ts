@@ -1,6 +1,7 @@
 // The term, commit index and applied index that each node reported, over time and with the faults.
 
 import type { StatusSample } from '../../../harness/facts/status-lines.ts';
+import { findDetails } from '../../../harness/verdict/check-details.ts';
 import { invariants } from '../../../harness/verdict/status/invariant-checker.ts';
 import {
   type BrokenInvariant,
@@ -29,8 +30,7 @@ export function statusSection(view: RunView): Html | undefined {
   const samples = watched?.statuses ?? [];
   const checked = result.parts?.[invariants];
   if (samples.length === 0 || checked === undefined) return undefined;
-  const broken =
-    checked.validity === 'invalid' ? (checked.details as unknown as readonly BrokenInvariant[]) : [];
+  const broken = findDetails(result, invariants) ?? [];
   const lines = plan.nodes.map((text, i) => ({
     ...seriesLook(i),
     text,
