@@ -32,8 +32,9 @@ export function renderAll(run: TestRun, chosen: readonly Report[] = reports): Re
     try {
       files.push(...report.render(report === jsonReport ? run : withExplainedFirst(run)));
     } catch (error) {
-      const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-      notes.push(`the ${report.name} report could not be written: ${safeLine(shortened(message, 500))}`);
+      notes.push(
+        `the ${report.name} report could not be written: ${safeLine(shortened(String(error), 500))}`,
+      );
     }
   }
   return { files, notes };

@@ -1,6 +1,7 @@
 // The page's script. It adds an interactive timeline, downloads and copy buttons; the page is complete
 // without it.
 
+import { errorText } from '../../harness/core/error-text.ts';
 import { Operations } from '../timeline/operations.ts';
 import { unpackPage } from '../timeline/packed-page.ts';
 import { addCopyButtons } from './copy-buttons.ts';
@@ -44,12 +45,11 @@ async function main(): Promise<void> {
     const downloadsHost = document.getElementById('saves');
     if (downloadsHost !== null) addDownloadButtons(downloadsHost, operations);
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
     host.prepend(
       createElement(
         'p',
         { class: 'note' },
-        `The timeline is not interactive because the page’s script failed: ${message}`,
+        `The timeline is not interactive because the page’s script failed: ${errorText(error)}`,
       ),
     );
   }

@@ -35,7 +35,6 @@ export function guarded(body: () => Html | undefined): Html | undefined {
   try {
     return body();
   } catch (error) {
-    const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-    return html`<p class="note broken"><strong>This part of the report is missing</strong> because of an error: ${code(message.slice(0, 500))}. The verdict does not depend on it.</p>`;
+    return html`<p class="note broken"><strong>This part of the report is missing</strong> because of an error: ${code(String(error).slice(0, 500))}. The verdict does not depend on it.</p>`;
   }
 }
