@@ -27,7 +27,7 @@ export interface Injection {
   /** A call may wait for its moment, and has not struck while the nodes that it kills still answer. */
   readonly struckAt: number;
   /** Without a node, the end of a fault that has no targets. */
-  endOn(node: string | undefined): FaultEnd;
+  readonly endOn: (node: string | undefined) => FaultEnd;
 }
 
 const nanosPerMs = 1_000_000;
