@@ -4,7 +4,7 @@
 import './core/require-node.ts';
 
 import { storeSystem as adapterToSystem } from '../cluster/adapter/store-system.ts';
-import { verdictText } from '../reports/model/verdict-text.ts';
+import { verdictText } from '../reports/model/verdict/verdict-text.ts';
 import type { Store, StoreNode } from './api/adapter.ts';
 import type { StoreWithRoles } from './api/adapter-roles.ts';
 import type { EnvironmentProvider, LocalOptions } from './api/environment.ts';

@@ -4,7 +4,7 @@ import { parseHistory } from '../checkers/formats/read-history-file.ts';
 import { History, type NewOp } from '../checkers/history/history.ts';
 import { linearizable } from '../checkers/linearizability/linearizable.ts';
 import { casRegister } from '../checkers/objects/register/cas-register-model.ts';
-import { verdictText } from './model/verdict-text.ts';
+import { verdictText } from './model/verdict/verdict-text.ts';
 import { renderAll, reports } from './registry.ts';
 import { hostileRun, longText } from './testdata/hostile-run.ts';
 import { ms } from './testdata/synthetic-ops.ts';

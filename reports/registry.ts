@@ -6,7 +6,7 @@ import { junitReport } from './files/junit.ts';
 import { markdownReport } from './files/markdown.ts';
 import { jsonReport } from './files/results-json.ts';
 import { htmlReport } from './html/html-report.ts';
-import { withExplainedFirst } from './model/cause-sentence.ts';
+import { withExplainedFirst } from './model/cause/cause-sentence.ts';
 import type { Report, ReportFile } from './report.ts';
 import { safeLine, shortened } from './text/safe-text.ts';
 

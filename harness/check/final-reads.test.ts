@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { errorFamily } from '../../checkers/history/error-words.ts';
-import { verdictText } from '../../reports/model/verdict-text.ts';
+import { verdictText } from '../../reports/model/verdict/verdict-text.ts';
 import { checkOptionsOf } from '../cli/arguments/check-argument.ts';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';

@@ -1,7 +1,7 @@
 // What `check` says about writes that were not acknowledged, not read, or recorded as failed.
 
 import { describe, expect, it } from 'vitest';
-import { verdictText } from '../../reports/model/verdict-text.ts';
+import { verdictText } from '../../reports/model/verdict/verdict-text.ts';
 import { checkOptionsOf } from '../cli/arguments/check-argument.ts';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { parseJson } from '../../checkers/json.ts';
-import { RelevantMessages } from '../../reports/model/relevant-messages.ts';
+import { RelevantMessages } from '../../reports/model/logs/relevant-messages.ts';
 import { messagesFile } from '../environments/messages/message-journal.ts';
 import type { PassedMessage } from '../environments/messages/message-network.ts';
 import { fileInDirectory } from '../run-directory/file-in-directory.ts';

@@ -3,7 +3,7 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { clockOf } from '../../reports/model/log-times.ts';
+import { clockOf } from '../../reports/model/logs/log-times.ts';
 import {
   historyBegan,
   LogParts,
@@ -11,7 +11,7 @@ import {
   logWindows,
   maxWholeLines,
   wholeRun,
-} from '../../reports/model/node-logs.ts';
+} from '../../reports/model/logs/node-logs.ts';
 import type { LeaderLine } from '../facts/leader-claims.ts';
 import { isSample } from '../facts/status-lines.ts';
 import { readExplanation, readMinimized } from '../run-directory/explanation.ts';

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { ignoredLines } from '../../reports/model/run-remarks.ts';
+import { ignoredLines } from '../../reports/model/verdict/run-remarks.ts';
 import { checkOptionsOf } from '../cli/arguments/check-argument.ts';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';

@@ -21,7 +21,7 @@ import {
   objectCheckers,
   refusalsOf,
 } from '../../checkers/registry.ts';
-import { operationNumber } from '../../reports/model/operation-numbers.ts';
+import { operationNumber } from '../../reports/model/operations/operation-numbers.ts';
 import { inputName } from '../plan/flags/input-name.ts';
 
 /** Throws a HistoryFileError if the checker does not know a call or the form of its result. */

@@ -1,6 +1,6 @@
 // `faultline explain`: describes a violation, with a diagram.
 
-import { explanationText } from '../../reports/model/verdict-text.ts';
+import { explanationText } from '../../reports/model/verdict/verdict-text.ts';
 import { safeLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { representativeRun } from '../campaigns/fuzz/campaign.ts';

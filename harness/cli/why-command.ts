@@ -2,9 +2,9 @@
 // code involved (for a simulated store) or how often they reproduce it.
 
 import { plural } from '../../checkers/plural.ts';
-import { citedActionLines } from '../../reports/model/cited-actions.ts';
-import { violationSections } from '../../reports/model/describe-violation.ts';
-import { evidenceLines, exceptionLines, guessText } from '../../reports/model/evidence-lines.ts';
+import { evidenceLines, exceptionLines, guessText } from '../../reports/model/cause/evidence-lines.ts';
+import { citedActionLines } from '../../reports/model/violation/cited-actions.ts';
+import { violationSections } from '../../reports/model/violation/describe-violation.ts';
 import { reportLink } from '../../reports/text/report-link.ts';
 import { safeLine, shortened, singleLine } from '../../reports/text/safe-text.ts';
 import { exceptionsOf } from '../campaigns/evidence/log-evidence.ts';

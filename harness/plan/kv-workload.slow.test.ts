@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
-import { verdictText } from '../../reports/model/verdict-text.ts';
+import { verdictText } from '../../reports/model/verdict/verdict-text.ts';
 import { runTest } from '../controller/run-test.ts';
 import type { System } from '../core/system.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';

@@ -14,7 +14,7 @@ import { type ComparedRun, comparisonPage } from '../../reports/html/run-browser
 import { directoryPage } from '../../reports/html/run-browser/directory-page.ts';
 import { type LiveFigures, livePage } from '../../reports/html/run-browser/live-page.ts';
 import { runListPage } from '../../reports/html/run-browser/run-list.ts';
-import { sentenceParts } from '../../reports/model/sentence-parts.ts';
+import { sentenceParts } from '../../reports/model/verdict/sentence-parts.ts';
 import { listResults } from '../campaigns/gate/gate-results.ts';
 import { makeTrendPage } from '../campaigns/trends/make-trend-page.ts';
 import { runListing } from '../run-directory/list-runs.ts';

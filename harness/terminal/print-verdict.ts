@@ -1,8 +1,8 @@
 // Prints the verdict on standard output: short on a terminal, complete elsewhere.
 
 import { relative } from 'node:path';
-import { terminalSummary } from '../../reports/model/terminal-summary.ts';
-import { verdictText } from '../../reports/model/verdict-text.ts';
+import { terminalSummary } from '../../reports/model/verdict/terminal-summary.ts';
+import { verdictText } from '../../reports/model/verdict/verdict-text.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { hasReport } from '../run-directory/result-location.ts';
 import { print } from './runnable-commands.ts';

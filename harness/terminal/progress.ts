@@ -2,7 +2,7 @@
 
 import { styleText } from 'node:util';
 import { plural } from '../../checkers/plural.ts';
-import { isSimulated } from '../../reports/model/run-facts.ts';
+import { isSimulated } from '../../reports/model/operations/run-facts.ts';
 import { singleLine } from '../../reports/text/safe-text.ts';
 import type { RunObserver } from '../controller/state/test-plan.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';

@@ -2,7 +2,7 @@
 // node-lifecycle.e2e.test.ts check that a live run collects such facts.
 
 import { describe, expect, it } from 'vitest';
-import { verdictText } from '../../reports/model/verdict-text.ts';
+import { verdictText } from '../../reports/model/verdict/verdict-text.ts';
 import { checkStoredRun, unpackRun } from './stored-run.fixture.ts';
 
 async function verdictOf(name: string): Promise<string> {

@@ -9,7 +9,7 @@ import {
   isRoutine,
   type ListedEvent,
   listedEvents,
-} from '../model/excused-events.ts';
+} from '../model/verdict/excused-events.ts';
 import { type Blocks, type DocumentSection, onPage, type Text } from './document.ts';
 
 /** Outages during faults are what a correct system has, so they share one line. */

@@ -9,7 +9,7 @@ import { countBarsStyle } from '../html/pictures/count-bars.ts';
 import { renderSection } from '../html/section.ts';
 import { statusList } from '../html/status-list.ts';
 import { titledVerdict, warningList } from '../html/verdict-heading.ts';
-import { asSentence } from '../model/describe-violation.ts';
+import { asSentence } from '../model/violation/describe-violation.ts';
 import { withNpx } from '../text/npx-commands.ts';
 import { shortened } from '../text/safe-text.ts';
 import {

@@ -2,7 +2,7 @@
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { explanationText } from '../model/verdict-text.ts';
+import { explanationText } from '../model/verdict/verdict-text.ts';
 import {
   collectionHeadlines,
   collectionReasons,

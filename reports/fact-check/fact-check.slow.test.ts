@@ -5,7 +5,7 @@ import { budget } from '../../checkers/checker.ts';
 import { History } from '../../checkers/history/history.ts';
 import { builtInChecker } from '../../checkers/registry.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { causeSentence } from '../model/cause-sentence.ts';
+import { causeSentence } from '../model/cause/cause-sentence.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
 import { type ObjectUnderTest, objects } from './buggy-objects.fixture.ts';
 import { BuggyStore, bands, nodes } from './buggy-store.fixture.ts';

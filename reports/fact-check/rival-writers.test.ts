@@ -3,7 +3,7 @@ import { budget } from '../../checkers/checker.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
 import { builtInChecker } from '../../checkers/registry.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { rivalWriters } from '../model/rival-writers.ts';
+import { rivalWriters } from '../model/violation/rival-writers.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
 import { checkExplanations } from './check-explanation.fixture.ts';
 

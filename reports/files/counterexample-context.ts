@@ -10,7 +10,7 @@ import {
   microOperations,
   TransactionError,
 } from '../../checkers/transactions/micro-operation.ts';
-import { mentionedIds } from '../model/mentioned-operations.ts';
+import { mentionedIds } from '../model/violation/mentioned-operations.ts';
 
 /** A longer context would not help a reader, and is left out. */
 const maxContextOperations = 1_000;

@@ -2,10 +2,10 @@
 // violation is a failure. An unknown result or a harness problem is an error, never a pass.
 
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { counterexampleTitle } from '../model/describe-violation.ts';
-import { eventLines } from '../model/excused-events.ts';
-import { incidentParts, remarkParts, violationParts } from '../model/verdict-parts.ts';
-import { plainLines } from '../model/verdict-text.ts';
+import { eventLines } from '../model/verdict/excused-events.ts';
+import { incidentParts, remarkParts, violationParts } from '../model/verdict/verdict-parts.ts';
+import { plainLines } from '../model/verdict/verdict-text.ts';
+import { counterexampleTitle } from '../model/violation/describe-violation.ts';
 import type { Report } from '../report.ts';
 import { junitXml, type RunCase } from './junit-xml.ts';
 

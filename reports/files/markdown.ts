@@ -1,8 +1,6 @@
 // summary.md: the verdict as a CI job summary.
 
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { counterexampleTitle, furtherViolations } from '../model/describe-violation.ts';
-import { raftParts } from '../model/raft-steps.ts';
 import {
   factLines,
   incidentParts,
@@ -11,8 +9,10 @@ import {
   repeatedSections,
   verdictParts,
   violationParts,
-} from '../model/verdict-parts.ts';
-import { diagramOf } from '../model/verdict-text.ts';
+} from '../model/verdict/verdict-parts.ts';
+import { diagramOf } from '../model/verdict/verdict-text.ts';
+import { counterexampleTitle, furtherViolations } from '../model/violation/describe-violation.ts';
+import { raftParts } from '../model/violation/raft-steps.ts';
 import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
 import { codeBlock, escapedMarkdown, fittingMarkdown, inCode, verdictIcons } from './markdown-text.ts';

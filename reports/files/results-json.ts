@@ -6,11 +6,11 @@ import { extentOf } from '../../checkers/coverage/extent.ts';
 import { firstFailoverOf } from '../../checkers/faults/first-failover.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import type { ResultLocation } from '../../harness/run-directory/result-location.ts';
-import { runAvailability } from '../model/availability.ts';
-import { latenciesOf } from '../model/performance.ts';
-import { type RunFacts, runFacts } from '../model/run-facts.ts';
-import { quantiles } from '../model/time-windows.ts';
-import { wrongPeriod } from '../model/wrong-answers.ts';
+import { runAvailability } from '../model/operations/availability.ts';
+import { latenciesOf } from '../model/operations/performance.ts';
+import { type RunFacts, runFacts } from '../model/operations/run-facts.ts';
+import { quantiles } from '../model/operations/time-windows.ts';
+import { wrongPeriod } from '../model/violation/wrong-answers.ts';
 import type { Report } from '../report.ts';
 import type schema from '../results.schema.json';
 

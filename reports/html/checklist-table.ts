@@ -4,7 +4,7 @@ import type { Checklist, ChecklistItem } from '../../checkers/checklist.ts';
 import { evidenceText } from '../../checkers/item-evidence.ts';
 import { textsAt } from '../../checkers/remark.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { runGaps } from '../model/run-remarks.ts';
+import { runGaps } from '../model/verdict/run-remarks.ts';
 import { shortened } from '../text/safe-text.ts';
 import { type Html, html, prose } from './escape.ts';
 import { statusRow, statusTable, worstFirst } from './status-list.ts';

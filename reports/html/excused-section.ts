@@ -2,9 +2,9 @@
 
 import { excuses } from '../../harness/verdict/excuses/excuses.ts';
 import { exitExcuses } from '../../harness/verdict/excuses/exit-excuses.ts';
-import { asSentence, capitalized } from '../model/describe-violation.ts';
-import { excuseCells, excuseColumns } from '../model/excuse-texts.ts';
-import { excusedTitle, type ListedEvent, listedEvents } from '../model/excused-events.ts';
+import { excuseCells, excuseColumns } from '../model/verdict/excuse-texts.ts';
+import { excusedTitle, type ListedEvent, listedEvents } from '../model/verdict/excused-events.ts';
+import { asSentence, capitalized } from '../model/violation/describe-violation.ts';
 import { countText, shortened } from '../text/safe-text.ts';
 import { type Html, html, prose } from './escape.ts';
 import { folded } from './folded.ts';

@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { parseHistory } from '../../checkers/formats/read-history-file.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { operationNumber } from '../model/operation-numbers.ts';
+import { operationNumber } from '../model/operations/operation-numbers.ts';
 import { describeInBrowser } from '../testdata/opened-page.ts';
 import { staleRun } from '../testdata/synthetic-run.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Validity } from '../../checkers/checker.ts';
 import type { Conclusion } from '../../checkers/checklist.ts';
-import type { FaultAction } from '../model/fault-history.ts';
+import type { FaultAction } from '../model/faults/fault-history.ts';
 import { type Html, html } from './escape.ts';
 import { type Color, paint } from './palette.ts';
 

@@ -3,7 +3,7 @@
 import type { History } from '../../checkers/history/history.ts';
 import { splitAtReferences } from '../../checkers/operation-reference.ts';
 import { formatAddress } from '../client/address.ts';
-import { operationNumber } from '../model/operation-numbers.ts';
+import { operationNumber } from '../model/operations/operation-numbers.ts';
 import { type Html, html, prose } from './escape.ts';
 
 /** The address that selects the operation in the view of its key. `id` is the index of its invocation. */

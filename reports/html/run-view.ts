@@ -2,13 +2,18 @@
 // sections that use it, not the page.
 
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { closingWaitFrom } from '../model/closing-wait.ts';
-import { type FaultAction, faultActions, type ShadedSpan, shadedSpans } from '../model/fault-history.ts';
-import { type MissedRecovery, missedRecovery } from '../model/missed-recovery.ts';
-import { completionsOf } from '../model/performance.ts';
-import { type RunFacts, runFacts } from '../model/run-facts.ts';
-import type { Completions } from '../model/time-windows.ts';
-import { wrongPeriod } from '../model/wrong-answers.ts';
+import {
+  type FaultAction,
+  faultActions,
+  type ShadedSpan,
+  shadedSpans,
+} from '../model/faults/fault-history.ts';
+import { closingWaitFrom } from '../model/operations/closing-wait.ts';
+import { type MissedRecovery, missedRecovery } from '../model/operations/missed-recovery.ts';
+import { completionsOf } from '../model/operations/performance.ts';
+import { type RunFacts, runFacts } from '../model/operations/run-facts.ts';
+import type { Completions } from '../model/operations/time-windows.ts';
+import { wrongPeriod } from '../model/violation/wrong-answers.ts';
 import { Operations } from '../timeline/operations.ts';
 import { pageData } from '../timeline/page-data.ts';
 import { withDistinctColors } from './distinct-colors.ts';

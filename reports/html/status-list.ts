@@ -2,7 +2,7 @@
 
 import type { ChecklistItem, Goal } from '../../checkers/checklist.ts';
 import type { ItemEvidence } from '../../checkers/item-evidence.ts';
-import { asSentence } from '../model/describe-violation.ts';
+import { asSentence } from '../model/violation/describe-violation.ts';
 import { countText, shortened } from '../text/safe-text.ts';
 import { type Html, html, prose } from './escape.ts';
 import { folded } from './folded.ts';

@@ -3,8 +3,8 @@
 import type { Conclusion } from '../../checkers/checklist.ts';
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { VerdictSentence } from '../../harness/api/run.ts';
-import { capitalized } from '../model/describe-violation.ts';
-import { type SentenceParts, sentenceParts } from '../model/sentence-parts.ts';
+import { type SentenceParts, sentenceParts } from '../model/verdict/sentence-parts.ts';
+import { capitalized } from '../model/violation/describe-violation.ts';
 import { type Html, html, prose } from './escape.ts';
 import { conclusionLooks, icon } from './icons.ts';
 

@@ -7,7 +7,7 @@ import { kv } from '../../checkers/objects/kv/kv-model.ts';
 import { modelNamed } from '../../checkers/objects/registry.ts';
 import { pushTo } from '../../checkers/push-to.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { keyVerdicts } from '../model/key-verdicts.ts';
+import { keyVerdicts } from '../model/operations/key-verdicts.ts';
 import { shortened } from '../text/safe-text.ts';
 import type { KeyLinearization } from './operations.ts';
 import { partialLinearization } from './partial-linearization.ts';

@@ -8,7 +8,7 @@ import { formatAddress, parseAddress } from '../client/address.ts';
 import { historyLines } from '../client/history-lines.ts';
 import { parseSearch } from '../client/search.ts';
 import { RunView } from '../html/run-view.ts';
-import { operationNumber } from '../model/operation-numbers.ts';
+import { operationNumber } from '../model/operations/operation-numbers.ts';
 import { hostileRun } from '../testdata/hostile-run.ts';
 import { syntheticOps } from '../testdata/synthetic-ops.ts';
 import { runOf, staleRun } from '../testdata/synthetic-run.ts';

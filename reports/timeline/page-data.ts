@@ -8,7 +8,7 @@ import { counterexampleLines } from '../files/counterexample-file.ts';
 import { resultsJson } from '../files/results-json.ts';
 import { faultColor } from '../html/palette.ts';
 import type { RunView } from '../html/run-view.ts';
-import { outcomeAt } from '../model/run-facts.ts';
+import { outcomeAt } from '../model/operations/run-facts.ts';
 import { keyLinearizations } from './key-linearizations.ts';
 import { type OpData, outcomes, type PageData } from './operations.ts';
 

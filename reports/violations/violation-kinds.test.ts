@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { htmlReport } from '../html/html-report.ts';
-import { counterexampleTitle } from '../model/describe-violation.ts';
-import { explanationText } from '../model/verdict-text.ts';
+import { explanationText } from '../model/verdict/verdict-text.ts';
+import { counterexampleTitle } from '../model/violation/describe-violation.ts';
 import { renderAll } from '../registry.ts';
 import { runWith } from '../testdata/violation-examples.ts';
 

@@ -2,8 +2,8 @@
 // captures the code behind them.
 
 import { plural } from '../../../checkers/plural.ts';
-import { capitalized } from '../../../reports/model/describe-violation.ts';
-import { isClientMessage } from '../../../reports/model/merged-steps.ts';
+import { isClientMessage } from '../../../reports/model/cause/merged-steps.ts';
+import { capitalized } from '../../../reports/model/violation/describe-violation.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Evidence, type Frame, noEvidence, type Step } from '../../run-directory/explanation.ts';

@@ -2,8 +2,8 @@
 
 import { exceptionText, mostTellingFirst } from '../../../checkers/excused-event.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { actionsCitedBy } from '../../../reports/model/cited-actions.ts';
-import { aroundViolation } from '../../../reports/model/node-logs.ts';
+import { aroundViolation } from '../../../reports/model/logs/node-logs.ts';
+import { actionsCitedBy } from '../../../reports/model/violation/cited-actions.ts';
 import { momentText } from '../../../reports/text/time-text.ts';
 import { readLogs } from '../../check/read-watched-nodes.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';

@@ -1,7 +1,7 @@
 // The messages that led to a breach of Raft's rules. They show it better than the nodes' logs do.
 
 import { scenesOf } from '../../../checkers/raft/story.ts';
-import { sceneTime } from '../../../reports/model/raft-steps.ts';
+import { sceneTime } from '../../../reports/model/violation/raft-steps.ts';
 import type { LogExcerpt } from '../../run-directory/explanation.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { readRaftRecording } from '../../run-directory/raft/recording-file.ts';

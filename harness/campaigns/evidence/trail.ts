@@ -1,8 +1,8 @@
 // What a journal shows about a violation: its operations, followed through the nodes, and the calls that matter most.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
-import { drawnOperations, operationAt } from '../../../reports/model/mentioned-operations.ts';
-import { operationNumber } from '../../../reports/model/operation-numbers.ts';
+import { operationNumber } from '../../../reports/model/operations/operation-numbers.ts';
+import { drawnOperations, operationAt } from '../../../reports/model/violation/mentioned-operations.ts';
 import { keyText, operationText } from '../../../reports/text/operation-text.ts';
 import { momentText } from '../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';

@@ -11,7 +11,7 @@ import {
   openDetails,
 } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
-import type { ListedEvent } from '../../../reports/model/excused-events.ts';
+import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import { conclusions } from '../../core/exit-codes.ts';
 import { reasonOf, verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { releasedGoals } from '../released/fuzz/campaign-plan.ts';

@@ -3,7 +3,7 @@
 import type { Checklist } from '../../../checkers/checklist.ts';
 import type { Extent } from '../../../checkers/coverage/extent.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
-import { uncheckedEvents } from '../../../reports/model/excused-events.ts';
+import { uncheckedEvents } from '../../../reports/model/verdict/excused-events.ts';
 import { levelOf } from '../../verdict/excuses/excuses.ts';
 import type { Omission } from '../runner/omission.ts';
 import { networkOmissions } from './network-omissions.ts';

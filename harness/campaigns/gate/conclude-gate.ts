@@ -11,7 +11,7 @@ import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts'
 import { distinctEvents } from '../../../checkers/excused-event.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { plural } from '../../../checkers/plural.ts';
-import type { ListedEvent } from '../../../reports/model/excused-events.ts';
+import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
 import { hasSignature } from '../runner/attempt.ts';

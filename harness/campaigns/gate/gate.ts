@@ -3,7 +3,7 @@
 import type { Conclusion } from '../../../checkers/checklist.ts';
 import type { Extent } from '../../../checkers/coverage/extent.ts';
 import type { StatusRow } from '../../../reports/html/status-list.ts';
-import type { ListedEvent } from '../../../reports/model/excused-events.ts';
+import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import type { VerdictSentence } from '../../api/run.ts';
 import type { AdditionName } from '../../facts/additions.ts';
 import type { Upgrade } from '../../facts/version-pair.ts';

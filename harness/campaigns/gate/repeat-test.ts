@@ -1,6 +1,6 @@
 // `faultline test … --repeat 20`: how often the test finds a violation.
 
-import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { sentenceParts } from '../../../reports/model/verdict/sentence-parts.ts';
 import { safeLine } from '../../../reports/text/safe-text.ts';
 import { exitCodeOf } from '../../core/exit-codes.ts';
 import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';

@@ -2,7 +2,7 @@
 
 import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts';
 import { distinctEvents } from '../../../checkers/excused-event.ts';
-import type { ListedEvent } from '../../../reports/model/excused-events.ts';
+import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import { defined } from '../../core/defined.ts';
 import { withoutCheckedFailover } from '../../verdict/checks/judge-failover.ts';
 import { unshownReplication } from '../../verdict/excuses/listed-excuses.ts';

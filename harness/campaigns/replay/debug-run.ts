@@ -3,7 +3,7 @@
 import { rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
-import { frameText } from '../../../reports/model/evidence-lines.ts';
+import { frameText } from '../../../reports/model/cause/evidence-lines.ts';
 import { safeLine } from '../../../reports/text/safe-text.ts';
 import { momentText } from '../../../reports/text/time-text.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';

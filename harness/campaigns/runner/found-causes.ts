@@ -2,7 +2,7 @@
 
 import { join, normalize } from 'node:path';
 import { type Blocks, onPage } from '../../../reports/document/document.ts';
-import { asSentence } from '../../../reports/model/describe-violation.ts';
+import { asSentence } from '../../../reports/model/violation/describe-violation.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { type Minimized, readMinimized } from '../../run-directory/explanation.ts';
 

@@ -2,10 +2,10 @@
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
-import { missedRecovery } from '../../../reports/model/missed-recovery.ts';
-import { writersOf } from '../../../reports/model/open-writers.ts';
-import { wrongResultAt } from '../../../reports/model/operation-steps.ts';
-import { certainAt } from '../../../reports/model/wrong-answers.ts';
+import { wrongResultAt } from '../../../reports/model/cause/operation-steps.ts';
+import { missedRecovery } from '../../../reports/model/operations/missed-recovery.ts';
+import { writersOf } from '../../../reports/model/violation/open-writers.ts';
+import { certainAt } from '../../../reports/model/violation/wrong-answers.ts';
 import { defined } from '../../core/defined.ts';
 import { type UnexpectedExit } from '../../core/environment.ts';
 import { stableLine } from '../../core/process/crash-site.ts';

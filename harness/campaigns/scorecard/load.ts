@@ -2,7 +2,7 @@
 // identify its operations afterward.
 
 import type { History } from '../../../checkers/history/history.ts';
-import { runFacts } from '../../../reports/model/run-facts.ts';
+import { runFacts } from '../../../reports/model/operations/run-facts.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { LeaderLine } from '../../facts/leader-claims.ts';
 import { type OpGenerator, pipe, type Thread } from '../../generator/generator.ts';

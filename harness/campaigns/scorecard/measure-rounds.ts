@@ -3,9 +3,9 @@
 import { type FaultSpan, faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { NodeFaultKind } from '../../../checkers/faults/node-faults.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { faultImpacts } from '../../../reports/model/availability.ts';
-import { type NodeStrip, nodeTimelines } from '../../../reports/model/node-timelines.ts';
-import { runFacts } from '../../../reports/model/run-facts.ts';
+import { type NodeStrip, nodeTimelines } from '../../../reports/model/nodes/node-timelines.ts';
+import { faultImpacts } from '../../../reports/model/operations/availability.ts';
+import { runFacts } from '../../../reports/model/operations/run-facts.ts';
 import { wordsOf } from '../../../reports/text/evidence-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { LeaderLine } from '../../facts/leader-claims.ts';

@@ -1,6 +1,6 @@
 // Summarizes and formats measured values, with their unit and spread.
 
-import { quantiles } from '../../../reports/model/time-windows.ts';
+import { quantiles } from '../../../reports/model/operations/time-windows.ts';
 import { countText } from '../../../reports/text/safe-text.ts';
 import { durationText } from '../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';

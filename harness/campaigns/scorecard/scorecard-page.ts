@@ -7,7 +7,7 @@ import { badge, conclusionLooks, icon, type Look } from '../../../reports/html/i
 import { summaryPage } from '../../../reports/html/page.ts';
 import { renderSection, type Section } from '../../../reports/html/section.ts';
 import { table } from '../../../reports/html/table.ts';
-import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { sentenceParts } from '../../../reports/model/verdict/sentence-parts.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../reports/text/time-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';

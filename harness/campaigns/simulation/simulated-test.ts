@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resultsJson } from '../../../reports/files/results-json.ts';
-import { reproducibleNote } from '../../../reports/model/run-remarks.ts';
+import { reproducibleNote } from '../../../reports/model/verdict/run-remarks.ts';
 import { withNodeEvidence } from '../../check/with-node-evidence.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { exitCodeOf, exitCodes } from '../../core/exit-codes.ts';

@@ -1,6 +1,6 @@
 // The measures that a trend tracks besides the verdict. Lower is better for all of them.
 
-import { shareText } from '../../../reports/model/run-facts.ts';
+import { shareText } from '../../../reports/model/operations/run-facts.ts';
 import { msText } from '../scorecard/measured-values.ts';
 import type { BaselineSpread } from '../scorecard/spread.ts';
 import type { TestedRun } from './tested-runs.ts';

@@ -1,7 +1,7 @@
 // The runs of one test by commit or version, and what changed from one to the next.
 
 import { plural } from '../../../checkers/plural.ts';
-import { firstClauseOf } from '../../../reports/model/sentence-parts.ts';
+import { firstClauseOf } from '../../../reports/model/verdict/sentence-parts.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { withChanges } from '../../run-directory/provenance.ts';

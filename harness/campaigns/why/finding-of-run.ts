@@ -3,8 +3,8 @@
 import { actions } from '../../../checkers/actions/steps.ts';
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { causeSentence, faultsSentence } from '../../../reports/model/cause-sentence.ts';
-import { wrongResultAt } from '../../../reports/model/operation-steps.ts';
+import { causeSentence, faultsSentence } from '../../../reports/model/cause/cause-sentence.ts';
+import { wrongResultAt } from '../../../reports/model/cause/operation-steps.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { adds } from '../../facts/additions.ts';

@@ -5,7 +5,7 @@ import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import type { Json } from '../../../checkers/json.ts';
-import { writersOf } from '../../../reports/model/open-writers.ts';
+import { writersOf } from '../../../reports/model/violation/open-writers.ts';
 import { adds } from '../../facts/additions.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import {

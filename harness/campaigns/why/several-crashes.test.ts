@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { budget, compose } from '../../../checkers/checker.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import { htmlReport } from '../../../reports/html/html-report.ts';
-import { evidenceLines } from '../../../reports/model/evidence-lines.ts';
+import { evidenceLines } from '../../../reports/model/cause/evidence-lines.ts';
 import { scriptedRun } from '../../../reports/testdata/scripted-run.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
 import { noEvidence } from '../../run-directory/explanation.ts';

@@ -4,8 +4,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
-import { shadedSpans, spanText } from '../../../reports/model/fault-history.ts';
-import { firstClauseOf } from '../../../reports/model/sentence-parts.ts';
+import { shadedSpans, spanText } from '../../../reports/model/faults/fault-history.ts';
+import { firstClauseOf } from '../../../reports/model/verdict/sentence-parts.ts';
 import { reportLink } from '../../../reports/text/report-link.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';

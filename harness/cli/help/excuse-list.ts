@@ -1,6 +1,6 @@
 // The text of `faultline list excuses`.
 
-import { excuseCells, excuseColumns } from '../../../reports/model/excuse-texts.ts';
+import { excuseCells, excuseColumns } from '../../../reports/model/verdict/excuse-texts.ts';
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
 import { excuses } from '../../verdict/excuses/excuses.ts';
 import { nameSection } from './name-section.ts';

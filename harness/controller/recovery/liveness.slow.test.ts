@@ -7,7 +7,7 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import { simEnvironment } from '../../../cluster/built-in/simulator/simulated-environment.ts';
 import { registerSystem } from '../../../cluster/built-in/system/register-system.ts';
 import { htmlReport } from '../../../reports/html/html-report.ts';
-import { verdictText } from '../../../reports/model/verdict-text.ts';
+import { verdictText } from '../../../reports/model/verdict/verdict-text.ts';
 import { kindsOfRun } from '../../campaigns/why/finding-of-run.ts';
 import { checkRunDirectory } from '../../check/check-run-directory.ts';
 import { readWatchedNodes } from '../../check/read-watched-nodes.ts';

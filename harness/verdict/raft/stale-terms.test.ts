@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { cluster } from '../../../checkers/raft/cluster.fixture.ts';
 import type { RaftEvent } from '../../../checkers/raft/events.ts';
-import { excusedLine } from '../../../reports/model/excused-events.ts';
+import { excusedLine } from '../../../reports/model/verdict/excused-events.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
 import { levelOf } from '../excuses/excuses.ts';

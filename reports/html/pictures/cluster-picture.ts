@@ -1,8 +1,8 @@
 // Draws the cluster at one moment: its nodes on a circle, with a line for each link.
 
-import { type ClusterState, describeCluster, type NodeState } from '../../model/cluster-state.ts';
-import { asSentence } from '../../model/describe-violation.ts';
-import type { Incident } from '../../model/incident.ts';
+import { type ClusterState, describeCluster, type NodeState } from '../../model/nodes/cluster-state.ts';
+import { asSentence } from '../../model/violation/describe-violation.ts';
+import type { Incident } from '../../model/violation/incident.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose, svgProse } from '../escape.ts';
 import { legend } from '../legend.ts';

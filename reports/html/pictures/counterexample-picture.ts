@@ -3,8 +3,8 @@
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
-import { operationNumber } from '../../model/operation-numbers.ts';
-import { laidOut, nodesOfProcess } from '../../model/text-diagram.ts';
+import { operationNumber } from '../../model/operations/operation-numbers.ts';
+import { laidOut, nodesOfProcess } from '../../model/violation/text-diagram.ts';
 import { keyText, operationText, outcomeOf } from '../../text/operation-text.ts';
 import { momentText, sequenceLabels } from '../../text/time-text.ts';
 import type { PictureInput } from '../../violations/violation-kinds.ts';

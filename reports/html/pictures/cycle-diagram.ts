@@ -11,8 +11,8 @@ import {
   type MicroOperation,
   microOperations,
 } from '../../../checkers/transactions/micro-operation.ts';
-import { operationAt } from '../../model/mentioned-operations.ts';
-import { operationNumber, withOperationNumbers } from '../../model/operation-numbers.ts';
+import { operationNumber, withOperationNumbers } from '../../model/operations/operation-numbers.ts';
+import { operationAt } from '../../model/violation/mentioned-operations.ts';
 import { operationText, outcomeOf } from '../../text/operation-text.ts';
 import { safeLine, shortened } from '../../text/safe-text.ts';
 import type { PictureInput } from '../../violations/violation-kinds.ts';

@@ -1,6 +1,6 @@
 // A chart of latency (logarithmic) or throughput over time, with the faults.
 
-import { type Completions, type Window, windowsBetween } from '../../model/time-windows.ts';
+import { type Completions, type Window, windowsBetween } from '../../model/operations/time-windows.ts';
 import { type Html, html } from '../escape.ts';
 import type { LineLook } from '../legend.ts';
 import { paint } from '../palette.ts';

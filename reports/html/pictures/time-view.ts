@@ -1,6 +1,6 @@
 // The range of a run that its pictures show, and what they all draw in it.
 
-import type { Completions } from '../../model/time-windows.ts';
+import type { Completions } from '../../model/operations/time-windows.ts';
 import type { Html } from '../escape.ts';
 import { type Band, faultBands } from './fault-bands.ts';
 import type { TimeAxis } from './time-axis.ts';

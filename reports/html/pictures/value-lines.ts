@@ -1,6 +1,6 @@
 // Plots values per time window as lines, with a grid.
 
-import type { Window } from '../../model/time-windows.ts';
+import type { Window } from '../../model/operations/time-windows.ts';
 import { countText } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { type Html, html } from '../escape.ts';

@@ -3,11 +3,11 @@
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import type { RunListing } from '../../../harness/run-directory/list-runs.ts';
-import { answerTimes } from '../../model/availability.ts';
-import { shadedSpans } from '../../model/fault-history.ts';
-import { latenciesOf } from '../../model/performance.ts';
-import { runFacts, shareText } from '../../model/run-facts.ts';
-import { quantiles } from '../../model/time-windows.ts';
+import { shadedSpans } from '../../model/faults/fault-history.ts';
+import { answerTimes } from '../../model/operations/availability.ts';
+import { latenciesOf } from '../../model/operations/performance.ts';
+import { runFacts, shareText } from '../../model/operations/run-facts.ts';
+import { quantiles } from '../../model/operations/time-windows.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
 import { html, prose } from '../escape.ts';

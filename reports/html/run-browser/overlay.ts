@@ -1,8 +1,8 @@
 // Overlays two runs in one chart: the latency and rate of both, and below them each run's faults.
 
-import { shadedSpans } from '../../model/fault-history.ts';
-import { performanceWindows } from '../../model/performance.ts';
-import { runFacts } from '../../model/run-facts.ts';
+import { shadedSpans } from '../../model/faults/fault-history.ts';
+import { performanceWindows } from '../../model/operations/performance.ts';
+import { runFacts } from '../../model/operations/run-facts.ts';
 import { type Html, html } from '../escape.ts';
 import { type LineLook, lineLegend } from '../legend.ts';
 import { paint } from '../palette.ts';

@@ -1,7 +1,7 @@
 // The list of runs, filtered and sorted by the page's query parameters.
 
 import type { RunListing } from '../../../harness/run-directory/list-runs.ts';
-import { sentenceParts } from '../../model/sentence-parts.ts';
+import { sentenceParts } from '../../model/verdict/sentence-parts.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { badge, conclusionLooks, type Look } from '../icons.ts';

@@ -1,7 +1,12 @@
 // Availability and recovery: the effect of each fault, and the time to recover.
 
 import { plural } from '../../../checkers/plural.ts';
-import { answerTimes, aroundNanos, type FaultImpact, faultImpacts } from '../../model/availability.ts';
+import {
+  answerTimes,
+  aroundNanos,
+  type FaultImpact,
+  faultImpacts,
+} from '../../model/operations/availability.ts';
 import { countText } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';

@@ -2,8 +2,7 @@
 // operation did in the nodes.
 
 import type { Explanation, Frame, Minimized } from '../../../harness/run-directory/explanation.ts';
-import { causeSentence, isAbout } from '../../model/cause-sentence.ts';
-import { asSentence } from '../../model/describe-violation.ts';
+import { causeSentence, isAbout } from '../../model/cause/cause-sentence.ts';
 import {
   debugCommand,
   distinctHighlights,
@@ -17,8 +16,9 @@ import {
   ownFrames,
   type StepWithCode,
   withShortPath,
-} from '../../model/evidence-lines.ts';
-import { type MergedStep, mergedSteps } from '../../model/merged-steps.ts';
+} from '../../model/cause/evidence-lines.ts';
+import { type MergedStep, mergedSteps } from '../../model/cause/merged-steps.ts';
+import { asSentence } from '../../model/violation/describe-violation.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { code, commandBlock, type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';

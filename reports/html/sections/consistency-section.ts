@@ -13,8 +13,8 @@ import {
 import type { History } from '../../../checkers/history/history.ts';
 import { operationRef } from '../../../checkers/operation-reference.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { capitalized } from '../../model/describe-violation.ts';
-import { operationNumber } from '../../model/operation-numbers.ts';
+import { operationNumber } from '../../model/operations/operation-numbers.ts';
+import { capitalized } from '../../model/violation/describe-violation.ts';
 import { keyText } from '../../text/operation-text.ts';
 import { countText } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';

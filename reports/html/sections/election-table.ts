@@ -3,7 +3,7 @@
 import { plural } from '../../../checkers/plural.ts';
 import { compareNames } from '../../../checkers/raft/node-pictures.ts';
 import { type ElectionRow, isFolded, summaryOf } from '../../../checkers/raft/overview/overview.ts';
-import type { ShadedSpan } from '../../model/fault-history.ts';
+import type { ShadedSpan } from '../../model/faults/fault-history.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Content, type Html, html, prose } from '../escape.ts';

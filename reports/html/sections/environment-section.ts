@@ -3,7 +3,7 @@
 import type { Json } from '../../../checkers/json.ts';
 import { describeRoles } from '../../../harness/core/roles.ts';
 import type { PlanSummary } from '../../../harness/facts/plan-summary.ts';
-import { isImported, isSimulated } from '../../model/run-facts.ts';
+import { isImported, isSimulated } from '../../model/operations/run-facts.ts';
 import { wordsOf } from '../../text/evidence-text.ts';
 import { safeText, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';

@@ -1,7 +1,7 @@
 // The fault schedule: totals by fault, and a sentence for each injection.
 
-import { faultTotals } from '../../model/fault-history.ts';
-import { type LoggedFault, nemesisLog } from '../../model/nemesis-log.ts';
+import { faultTotals } from '../../model/faults/fault-history.ts';
+import { type LoggedFault, nemesisLog } from '../../model/faults/nemesis-log.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';

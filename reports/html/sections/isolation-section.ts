@@ -4,7 +4,7 @@ import type { CheckResult } from '../../../checkers/checker.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { isJsonObject } from '../../../checkers/json.ts';
 import { levels } from '../../../checkers/transactions/levels.ts';
-import { capitalized } from '../../model/describe-violation.ts';
+import { capitalized } from '../../model/violation/describe-violation.ts';
 import { type Html, html } from '../escape.ts';
 import { badge, guaranteeLook } from '../icons.ts';
 import { table } from '../table.ts';

@@ -1,7 +1,7 @@
 // The verdict for each key, worst first.
 
-import { keyVerdicts } from '../../model/key-verdicts.ts';
-import { type KeyCounts, shareText } from '../../model/run-facts.ts';
+import { keyVerdicts } from '../../model/operations/key-verdicts.ts';
+import { type KeyCounts, shareText } from '../../model/operations/run-facts.ts';
 import { keyText } from '../../text/operation-text.ts';
 import { countText } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';

@@ -2,8 +2,6 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import type { NodeLog } from '../../../harness/run-directory/watched-nodes.ts';
-import { counterexampleTitle } from '../../model/describe-violation.ts';
-import { incidentOf } from '../../model/incident.ts';
 import {
   historyBegan,
   type LogWindow,
@@ -11,8 +9,10 @@ import {
   maxWholeLines,
   shownViolations,
   timedViolations,
-} from '../../model/node-logs.ts';
-import { operationNumber } from '../../model/operation-numbers.ts';
+} from '../../model/logs/node-logs.ts';
+import { operationNumber } from '../../model/operations/operation-numbers.ts';
+import { counterexampleTitle } from '../../model/violation/describe-violation.ts';
+import { incidentOf } from '../../model/violation/incident.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';

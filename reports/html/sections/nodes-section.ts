@@ -1,12 +1,12 @@
 // The state of the nodes over the run, below the probability of the violation if `why` has measured it.
 
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { leaderBases } from '../../model/leader-bases.ts';
-import { withMissingNodes } from '../../model/missing-nodes.ts';
-import { nodeEvents } from '../../model/node-events.ts';
-import { timedViolations } from '../../model/node-logs.ts';
-import { type NodeStrip, timelinesOf } from '../../model/node-timelines.ts';
-import { certainAt } from '../../model/wrong-answers.ts';
+import { timedViolations } from '../../model/logs/node-logs.ts';
+import { leaderBases } from '../../model/nodes/leader-bases.ts';
+import { withMissingNodes } from '../../model/nodes/missing-nodes.ts';
+import { nodeEvents } from '../../model/nodes/node-events.ts';
+import { type NodeStrip, timelinesOf } from '../../model/nodes/node-timelines.ts';
+import { certainAt } from '../../model/violation/wrong-answers.ts';
 import { type Html, html } from '../escape.ts';
 import { type Bar, type NodesPicture, nodesLegend } from '../pictures/nodes-picture.ts';
 import type { RunView } from '../run-view.ts';

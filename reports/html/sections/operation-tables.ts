@@ -1,9 +1,9 @@
 // Operations by function and outcome, and errors by code.
 
-import { latenciesOf } from '../../model/performance.ts';
-import { shareText } from '../../model/run-facts.ts';
-import { quantiles } from '../../model/time-windows.ts';
-import { uncheckedText } from '../../model/unchecked-operations.ts';
+import { latenciesOf } from '../../model/operations/performance.ts';
+import { shareText } from '../../model/operations/run-facts.ts';
+import { quantiles } from '../../model/operations/time-windows.ts';
+import { uncheckedText } from '../../model/verdict/unchecked-operations.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { code, type Html, html, prose } from '../escape.ts';

@@ -2,8 +2,8 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import type { PointOfNoReturn } from '../../../harness/run-directory/point-of-no-return.ts';
-import { operationNumber } from '../../model/operation-numbers.ts';
-import { pointOfNoReturnText, shownPeriod } from '../../model/point-of-no-return.ts';
+import { pointOfNoReturnText, shownPeriod } from '../../model/cause/point-of-no-return.ts';
+import { operationNumber } from '../../model/operations/operation-numbers.ts';
 import { callText, keyText } from '../../text/operation-text.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';

@@ -3,8 +3,13 @@
 import type { StepReport } from '../../../checkers/actions/actions-checker.ts';
 import { stepText } from '../../../checkers/actions/steps.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { type CitedAction, citedActions, splitAtIds, stepReports } from '../../model/cited-actions.ts';
-import { capitalized } from '../../model/describe-violation.ts';
+import {
+  type CitedAction,
+  citedActions,
+  splitAtIds,
+  stepReports,
+} from '../../model/violation/cited-actions.ts';
+import { capitalized } from '../../model/violation/describe-violation.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';
 import { code, type Html, html, prose } from '../escape.ts';

@@ -3,8 +3,8 @@
 import { breachSentence } from '../../../checkers/raft/rule-names.ts';
 import type { Scene } from '../../../checkers/raft/story.ts';
 import { isHeldToRaft } from '../../../harness/facts/raft-roles.ts';
-import { asSentence } from '../../model/describe-violation.ts';
-import { sceneTime } from '../../model/raft-steps.ts';
+import { asSentence } from '../../model/violation/describe-violation.ts';
+import { sceneTime } from '../../model/violation/raft-steps.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { raftLogs, raftLogsLegend } from '../pictures/raft-logs.ts';

@@ -10,7 +10,7 @@ import {
   counters,
   isLeader,
 } from '../../../harness/verdict/status/invariants.ts';
-import { asSentence } from '../../model/describe-violation.ts';
+import { asSentence } from '../../model/violation/describe-violation.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { type LineLook, lineLegend, seriesLook } from '../legend.ts';

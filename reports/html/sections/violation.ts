@@ -4,7 +4,11 @@
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { clusterAt } from '../../model/cluster-state.ts';
+import { forbiddenLogExcerpts } from '../../model/logs/forbidden-lines.ts';
+import { stallLogs } from '../../model/logs/stall-logs.ts';
+import { clusterAt } from '../../model/nodes/cluster-state.ts';
+import { invalidKeysWithoutCounterexample } from '../../model/operations/key-verdicts.ts';
+import { isImported } from '../../model/operations/run-facts.ts';
 import {
   asSentence,
   counterexampleTitle,
@@ -12,13 +16,9 @@ import {
   type ViolationSection,
   violationSections,
   withoutShape,
-} from '../../model/describe-violation.ts';
-import { forbiddenLogExcerpts } from '../../model/forbidden-lines.ts';
-import { incidentOf } from '../../model/incident.ts';
-import { invalidKeysWithoutCounterexample } from '../../model/key-verdicts.ts';
-import { drawnOperations } from '../../model/mentioned-operations.ts';
-import { isImported } from '../../model/run-facts.ts';
-import { stallLogs } from '../../model/stall-logs.ts';
+} from '../../model/violation/describe-violation.ts';
+import { incidentOf } from '../../model/violation/incident.ts';
+import { drawnOperations } from '../../model/violation/mentioned-operations.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';
 import { shownViolation } from '../../violations/violation-kinds.ts';

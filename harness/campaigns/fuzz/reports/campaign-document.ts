@@ -12,7 +12,7 @@ import {
 } from '../../../../reports/document/document.ts';
 import { excusedEvents, excusedLead } from '../../../../reports/document/excused-events.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
-import { excusedWarnings } from '../../../../reports/model/excused-events.ts';
+import { excusedWarnings } from '../../../../reports/model/verdict/excused-events.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';

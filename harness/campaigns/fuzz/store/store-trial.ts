@@ -8,7 +8,7 @@ import { extentOf } from '../../../../checkers/coverage/extent.ts';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../../../checkers/faults/rare-places.ts';
 import { countInvocations } from '../../../../checkers/history/operation-kinds.ts';
-import { isRoutine, uncheckedEvents } from '../../../../reports/model/excused-events.ts';
+import { isRoutine, uncheckedEvents } from '../../../../reports/model/verdict/excused-events.ts';
 import type { HarnessProblem } from '../../../api/run.ts';
 import { writeReports } from '../../../check/write-reports.ts';
 import type { TestPlan } from '../../../controller/state/test-plan.ts';

@@ -11,7 +11,7 @@ import type {
 } from '../../../../reports/document/document.ts';
 import { inFiles } from '../../../../reports/document/document.ts';
 import { excusedEvents, excusedLead } from '../../../../reports/document/excused-events.ts';
-import { eventLines, excusedWarnings } from '../../../../reports/model/excused-events.ts';
+import { eventLines, excusedWarnings } from '../../../../reports/model/verdict/excused-events.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asSentence } from '../../../../reports/model/describe-violation.ts';
+import { asSentence } from '../../../../reports/model/violation/describe-violation.ts';
 import { describeInBrowser } from '../../../../reports/testdata/opened-page.ts';
 import { tableRows } from '../../../../reports/testdata/table-rows.ts';
 import { concludeGate } from '../conclude-gate.ts';

@@ -1,7 +1,7 @@
 // One row for each thing that a gate had to show, over all its tests and its campaign.
 
 import { type StatusRow, worstFirst } from '../../../../reports/html/status-list.ts';
-import { capitalized } from '../../../../reports/model/describe-violation.ts';
+import { capitalized } from '../../../../reports/model/violation/describe-violation.ts';
 import { harnessGoal } from '../../../verdict/run-checklist.ts';
 import { guaranteeRows, type Sighting, sightingOf } from '../../fuzz/reports/guarantee-rows.ts';
 import { omissionsByReason } from '../../runner/omission.ts';

@@ -2,7 +2,7 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { pointOfNoReturnText, shownPeriod } from '../../../../reports/model/point-of-no-return.ts';
+import { pointOfNoReturnText, shownPeriod } from '../../../../reports/model/cause/point-of-no-return.ts';
 import { momentText } from '../../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { pointOfNoReturnFile, type Reruns } from '../../../run-directory/point-of-no-return.ts';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { randomNumbers } from '../../../../checkers/random-numbers.ts';
-import { pointOfNoReturnText, riseWindow } from '../../../../reports/model/point-of-no-return.ts';
+import { pointOfNoReturnText, riseWindow } from '../../../../reports/model/cause/point-of-no-return.ts';
 import { timed } from '../../../plan/faults/variations.ts';
 import { sampleReruns } from './sample-reruns.ts';
 import type { Injection, Schedule } from './schedule.ts';

@@ -7,7 +7,7 @@ import {
   minRuns,
   riseWindow,
   splitSamples,
-} from '../../../../reports/model/point-of-no-return.ts';
+} from '../../../../reports/model/cause/point-of-no-return.ts';
 import type { RerunSample, Reruns } from '../../../run-directory/point-of-no-return.ts';
 import { reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
 

@@ -1,7 +1,7 @@
 // Collects what the nodes did in a short period: messages and disk calls from the simulator's trace, and log lines.
 
 import { plural } from '../../../../checkers/plural.ts';
-import { historyBegan } from '../../../../reports/model/node-logs.ts';
+import { historyBegan } from '../../../../reports/model/logs/node-logs.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { readLogs } from '../../../check/read-watched-nodes.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
