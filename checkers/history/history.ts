@@ -5,8 +5,16 @@ import type { Json } from '../json.ts';
 import { addedField } from './added-calls.ts';
 import { ABSENT, type Columns, FAIL, INVOKE, NEMESIS, types } from './columns.ts';
 import { ColumnsBuilder, type NewOp, type RareFields } from './columns-builder.ts';
-import { httpStatusField } from './http-status.ts';
-import type { Call, Op, OpError, Operation, OpType, Process, Result } from './operation.ts';
+import {
+  type Call,
+  httpStatusField,
+  type Op,
+  type OpError,
+  type Operation,
+  type OpType,
+  type Process,
+  type Result,
+} from './operation.ts';
 import { ProcessRenumbering } from './process-lives.ts';
 import type { Dictionary } from './value-dictionary.ts';
 

@@ -106,3 +106,6 @@ const fieldNames: ReadonlySet<string> = new Set(opFields);
 export function isOpField(name: string): name is OpField {
   return fieldNames.has(name);
 }
+
+/** In `ext` of a completion. The prefix keeps it apart from the status fields of other tools, which decide an outcome. */
+export const httpStatusField = 'faultline/http-status';

@@ -1,6 +1,6 @@
 // Exports the page's history as JSON lines that `faultline check` can read.
 
-import { httpStatusField } from '../../checkers/history/http-status.ts';
+import { httpStatusField } from '../../checkers/history/operation.ts';
 import type { Operations } from '../timeline/operations.ts';
 
 interface Event {

@@ -3,8 +3,13 @@
 
 import { testBugCode } from '../../../checkers/actions/steps.ts';
 import { errorMessage } from '../../../checkers/error-message.ts';
-import { httpStatusField } from '../../../checkers/history/http-status.ts';
-import type { Call, Op, OpError, Outcome } from '../../../checkers/history/operation.ts';
+import {
+  type Call,
+  httpStatusField,
+  type Op,
+  type OpError,
+  type Outcome,
+} from '../../../checkers/history/operation.ts';
 import { isJsonObject, type Json, sameValue } from '../../../checkers/json.ts';
 import { httpStatusBehind } from '../../core/http-responses.ts';
 import { isJson, shown } from '../../generator/validate.ts';
