@@ -2,7 +2,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { parseConditions, startStorm } from '../../facts/storm-conditions.ts';
-import type { Injection } from './exact/schedule.ts';
+import type { Injection } from './schedule.ts';
 
 export function countFaults(injections: readonly Injection[]): number {
   return injections.filter(([first]) => first?.f !== startStorm || parseConditions(first.value) === undefined)

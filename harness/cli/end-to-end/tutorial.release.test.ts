@@ -3,7 +3,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isWithin, sizeOf } from '../../campaigns/why/exact/run-size.ts';
+import { isWithin, sizeOf } from '../../campaigns/why/run-size.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import {
   applyDiff,

@@ -10,11 +10,11 @@ import { reproduces } from '../../runner/attempt.ts';
 import { violationsIn } from '../../runner/run-violation.ts';
 import { defaultJobs } from '../../runner/test-runner.ts';
 import { hasSavedCalls } from '../../simulation/saved-calls.ts';
+import { outcomeText } from '../rerunner.ts';
 import { writeReportsOf } from '../save-cause.ts';
+import { configOf, pinnedConfig } from '../schedule.ts';
 import type { ExplainOptions, MinimalRun } from './explain-run.ts';
-import { outcomeText } from './rerunner.ts';
 import { sampleReruns } from './sample-reruns.ts';
-import { configOf, pinnedConfig } from './schedule.ts';
 import { windowEvents } from './window-events.ts';
 
 /** The CPU time of the bisection, in trials. */

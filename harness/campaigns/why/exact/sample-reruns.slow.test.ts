@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { randomNumbers } from '../../../../checkers/random-numbers.ts';
 import { pointOfNoReturnText, riseWindow } from '../../../../reports/model/point-of-no-return.ts';
 import { timed } from '../../../plan/faults/variations.ts';
+import type { Injection, Schedule } from '../schedule.ts';
 import { sampleReruns } from './sample-reruns.ts';
-import type { Injection, Schedule } from './schedule.ts';
 
 const provenMs = 20_000;
 const seeds = Array.from({ length: 100 }, (_, i) => i + 1);

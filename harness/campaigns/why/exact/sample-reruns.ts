@@ -9,7 +9,7 @@ import {
   splitSamples,
 } from '../../../../reports/model/point-of-no-return.ts';
 import type { RerunSample, Reruns } from '../../../run-directory/point-of-no-return.ts';
-import { reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
+import { reseededAt, type Schedule, slackMs, startOf } from '../schedule.ts';
 
 export interface SamplingOptions {
   readonly schedule: Schedule;

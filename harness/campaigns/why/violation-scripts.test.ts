@@ -1,10 +1,10 @@
 import { assert, expect, it } from 'vitest';
-import type { Counterexample } from '../../../../checkers/counterexample.ts';
-import { History, type NewOp } from '../../../../checkers/history/history.ts';
-import type { CheckerSpec } from '../../../../checkers/registry.ts';
-import { scriptedRun } from '../../../../reports/testdata/scripted-run.ts';
-import { runOf } from '../../../../reports/testdata/synthetic-run.ts';
-import { faultBands } from '../../../nemesis/registry.ts';
+import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { History, type NewOp } from '../../../checkers/history/history.ts';
+import type { CheckerSpec } from '../../../checkers/registry.ts';
+import { scriptedRun } from '../../../reports/testdata/scripted-run.ts';
+import { runOf } from '../../../reports/testdata/synthetic-run.ts';
+import { faultBands } from '../../nemesis/registry.ts';
 import { scriptsOf } from './violation-scripts.ts';
 
 function completed(ms: number, call: Omit<NewOp, 'time' | 'type'>): readonly NewOp[] {

@@ -4,20 +4,20 @@
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { shortened, singleLine } from '../../../../reports/text/safe-text.ts';
-import type { TestPlan } from '../../../controller/state/test-plan.ts';
-import { EnvironmentError } from '../../../core/errors.ts';
-import { exitCodes } from '../../../core/exit-codes.ts';
-import { treeCpuMs } from '../../../core/process/cpu-time.ts';
-import type { SavedConfig } from '../../../plan/config/saved-config.ts';
-import type { FaultRecording } from '../../../plan/faults/fault-recording.ts';
-import { faultFileText } from '../../../plan/faults/recorded-faults.ts';
-import { toArgv } from '../../../plan/flags/config-command.ts';
-import type { TestRun } from '../../../run-directory/finished-run.ts';
-import { readCheckedRun } from '../../runner/read-checked-run.ts';
-import { TestRunner } from '../../runner/test-runner.ts';
-import { simulateStore } from '../../simulation/simulate-store.ts';
-import { replayedFaultsFile } from '../../simulation/store-of-run.ts';
+import { shortened, singleLine } from '../../../reports/text/safe-text.ts';
+import type { TestPlan } from '../../controller/state/test-plan.ts';
+import { EnvironmentError } from '../../core/errors.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { treeCpuMs } from '../../core/process/cpu-time.ts';
+import type { SavedConfig } from '../../plan/config/saved-config.ts';
+import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
+import { faultFileText } from '../../plan/faults/recorded-faults.ts';
+import { toArgv } from '../../plan/flags/config-command.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { readCheckedRun } from '../runner/read-checked-run.ts';
+import { TestRunner } from '../runner/test-runner.ts';
+import { simulateStore } from '../simulation/simulate-store.ts';
+import { replayedFaultsFile } from '../simulation/store-of-run.ts';
 
 export type Rerun =
   | { readonly outcome: 'violation'; readonly directory: string; readonly run: TestRun }

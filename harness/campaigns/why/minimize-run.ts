@@ -1,13 +1,13 @@
 // Minimizes a deterministic run: cuts it at the violation, removes faults, and then replaces or reduces its load. A change is kept only
 // if the run still fails, and changes late in the run are tried first, because everything before them stays identical.
 
-import { plural } from '../../../../checkers/plural.ts';
-import { momentText } from '../../../../reports/text/time-text.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import type { FaultRecording } from '../../../plan/faults/fault-recording.ts';
-import { fromTime } from '../../../plan/faults/variations.ts';
-import type { Bystanders } from '../../runner/run-violation.ts';
-import { faultCountText } from '../fault-count.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { momentText } from '../../../reports/text/time-text.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
+import { fromTime } from '../../plan/faults/variations.ts';
+import type { Bystanders } from '../runner/run-violation.ts';
+import { faultCountText } from './fault-count.ts';
 import { isWithin, type RunSize } from './run-size.ts';
 import { cutAt, type Injection, reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
 

@@ -1,8 +1,8 @@
 // The size of a run, which `why` must not increase.
 
-import type { History } from '../../../../checkers/history/history.ts';
-import { countInvocations } from '../../../../checkers/history/operation-kinds.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { countInvocations } from '../../../checkers/history/operation-kinds.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
 
 export interface RunSize {
   readonly operations: number;

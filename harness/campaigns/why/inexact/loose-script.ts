@@ -1,19 +1,19 @@
 // Turns a violation into a timed script of just the faults and operations that it needs.
 
-import type { Counterexample } from '../../../checkers/counterexample.ts';
-import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
-import type { History } from '../../../checkers/history/history.ts';
-import { isRead } from '../../../checkers/history/reads.ts';
-import type { Json } from '../../../checkers/json.ts';
-import { writersOf } from '../../../reports/model/open-writers.ts';
-import { adds } from '../../facts/additions.ts';
-import type { PlanSummary } from '../../facts/plan-summary.ts';
+import type { Counterexample } from '../../../../checkers/counterexample.ts';
+import { callBegunBy } from '../../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../../checkers/history/history.ts';
+import { isRead } from '../../../../checkers/history/reads.ts';
+import type { Json } from '../../../../checkers/json.ts';
+import { writersOf } from '../../../../reports/model/open-writers.ts';
+import { adds } from '../../../facts/additions.ts';
+import type { PlanSummary } from '../../../facts/plan-summary.ts';
 import {
   type FaultRecording,
   nemesisValues,
   type RecordedOperation,
-} from '../../plan/faults/fault-recording.ts';
-import { recordedCalls } from '../fuzz/register/shrink/recorded-scenario.ts';
+} from '../../../plan/faults/fault-recording.ts';
+import { recordedCalls } from '../../fuzz/register/shrink/recorded-scenario.ts';
 
 /** When the first operation starts, leaving time to connect. */
 const firstMs = 500;

@@ -1,26 +1,26 @@
 // Scripts that replace the workload of a deterministic run with the few operations of its violation.
 
-import { isWrite } from '../../../../checkers/consistency/lasting-loss.ts';
-import { isOnlyMissing } from '../../../../checkers/consistency/missing-data.ts';
-import type { Counterexample } from '../../../../checkers/counterexample.ts';
-import { phases } from '../../../../checkers/faults/fault-spans.ts';
-import type { History } from '../../../../checkers/history/history.ts';
-import type { Operation } from '../../../../checkers/history/operation.ts';
-import { isLoss } from '../../../../checkers/known-violations.ts';
-import { proofIds } from '../../../../reports/model/mentioned-operations.ts';
-import { writersOf } from '../../../../reports/model/open-writers.ts';
-import { clientNodes } from '../../../core/roles.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import type { PlanSummary } from '../../../facts/plan-summary.ts';
+import { isWrite } from '../../../checkers/consistency/lasting-loss.ts';
+import { isOnlyMissing } from '../../../checkers/consistency/missing-data.ts';
+import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { phases } from '../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import type { Operation } from '../../../checkers/history/operation.ts';
+import { isLoss } from '../../../checkers/known-violations.ts';
+import { proofIds } from '../../../reports/model/mentioned-operations.ts';
+import { writersOf } from '../../../reports/model/open-writers.ts';
+import { clientNodes } from '../../core/roles.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 import {
   type FaultRecording,
   faultRecording,
   type RecordedCall,
   type RecordedOperation,
-} from '../../../plan/faults/fault-recording.ts';
-import type { TestRun } from '../../../run-directory/finished-run.ts';
-import { recordedCalls } from '../../fuzz/register/shrink/recorded-scenario.ts';
-import { asWrite, endTimes } from '../script-of-run.ts';
+} from '../../plan/faults/fault-recording.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
+import { recordedCalls } from '../fuzz/register/shrink/recorded-scenario.ts';
+import { asWrite, endTimes } from './inexact/loose-script.ts';
 
 type Run = Pick<TestRun, 'plan' | 'history'>;
 type TimedOperation = RecordedOperation & { readonly tookMs: number };

@@ -1,25 +1,25 @@
 // The parts of a deterministic run that `why` varies, and the test config for each variation.
 
-import { phases } from '../../../../checkers/faults/fault-spans.ts';
-import type { TestPlan } from '../../../controller/state/test-plan.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import { type SavedConfig, without, withoutFailFast } from '../../../plan/config/saved-config.ts';
+import { phases } from '../../../checkers/faults/fault-spans.ts';
+import type { TestPlan } from '../../controller/state/test-plan.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { type SavedConfig, without, withoutFailFast } from '../../plan/config/saved-config.ts';
 import {
   type FaultRecording,
   faultRecording,
   nemesisValues,
   type RecordedCall,
   recordedInjections,
-} from '../../../plan/faults/fault-recording.ts';
-import { actualEndMs, dueEndMs } from '../../../plan/faults/main-end.ts';
+} from '../../plan/faults/fault-recording.ts';
+import { actualEndMs, dueEndMs } from '../../plan/faults/main-end.ts';
 import {
   endingAt,
   fromTime,
   invokedFaultCalls,
   timed,
   withFaultCalls,
-} from '../../../plan/faults/variations.ts';
-import type { TestRun } from '../../../run-directory/finished-run.ts';
+} from '../../plan/faults/variations.ts';
+import type { TestRun } from '../../run-directory/finished-run.ts';
 
 /** The call that injects a fault, followed by those that heal it. */
 export type Injection = readonly RecordedCall[];

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Counterexample } from '../../../checkers/counterexample.ts';
-import { History, type NewOp } from '../../../checkers/history/history.ts';
-import { runOf } from '../../../reports/testdata/synthetic-run.ts';
-import { faultBands } from '../../nemesis/registry.ts';
-import { scriptOfRun } from './script-of-run.ts';
+import type { Counterexample } from '../../../../checkers/counterexample.ts';
+import { History, type NewOp } from '../../../../checkers/history/history.ts';
+import { runOf } from '../../../../reports/testdata/synthetic-run.ts';
+import { faultBands } from '../../../nemesis/registry.ts';
+import { scriptOfRun } from './loose-script.ts';
 
 const ms = 1_000_000;
 const evidence = { targets: ['n1'] };
