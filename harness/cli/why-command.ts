@@ -1,6 +1,7 @@
 // `faultline why RUN`: minimizes the faults and operations behind a violation, describes them in one sentence, and shows the
 // code involved (for a simulated store) or how often they reproduce it.
 
+import { join } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
 import { citedActionLines } from '../../reports/model/cited-actions.ts';
 import { violationSections } from '../../reports/model/describe-violation.ts';
@@ -11,7 +12,7 @@ import { exceptionsOf } from '../campaigns/evidence/log-evidence.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { showCauseInSeries } from '../campaigns/gate/show-cause.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
-import { isWrongResult, signatureOf } from '../campaigns/runner/attempt.ts';
+import { signatureOf } from '../campaigns/runner/attempt.ts';
 import { type FocusedRun, focused, mainViolation, signaturesIn } from '../campaigns/runner/main-violation.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { storyOf } from '../campaigns/runner/run-violation.ts';
@@ -19,13 +20,13 @@ import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
 import { otherArchitecture } from '../campaigns/simulation/other-architecture.ts';
 import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
 import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.ts';
-import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
-import { hasViolationOf, violationSentence } from '../campaigns/why/finding-of-run.ts';
+import { violationSentence } from '../campaigns/why/finding-of-run.ts';
+import { explainInexactRun } from '../campaigns/why/inexact/explain-inexact-run.ts';
+import { prepareRepeat } from '../campaigns/why/inexact/retry.ts';
 import { linkCause, type OriginalRun } from '../campaigns/why/link-cause.ts';
 import { endingAtViolation } from '../campaigns/why/rerun-config.ts';
 import { Rerunner } from '../campaigns/why/rerunner.ts';
-import { type Answer, addEvidence, saveCause } from '../campaigns/why/save-cause.ts';
-import { TrialRuns } from '../campaigns/why/trial-runs.ts';
+import { type Answer, addEvidence } from '../campaigns/why/save-cause.ts';
 import { minimizedResult, type WhyResult } from '../campaigns/why/why-result.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
@@ -53,8 +54,6 @@ import { type WhyArguments, whySyntax } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 
-/** The maximum number of runs of a variant to reproduce the violation. */
-const tries = 3;
 const maxChoiceLength = 160;
 const maxReserveMs = 30_000;
 
@@ -106,6 +105,7 @@ async function minimize(args: Arguments): Promise<WhyResult> {
     `Minimizing the violation for up to ${args['time-budget']} (Ctrl-C keeps the best result so far), in ${directory}`,
   );
   for (const line of choiceLines(run)) status.print(safeLine(line));
+  await using rerunner = new Rerunner({ directory, plan, signal, deadline });
   if (isExact) {
     if (counted !== whySyntax.flags.repeat.default)
       status.print('--repeat has no effect on a run that replays exactly');
@@ -114,7 +114,6 @@ async function minimize(args: Arguments): Promise<WhyResult> {
       status.print(
         `The run cannot be replayed exactly: ${singleLine(whyInexact)}. Its faults are injected again.`,
       );
-    await using rerunner = new Rerunner({ directory, plan, signal, deadline });
     const options = { config, plan, rerunner, onStep, keepsWorkload: args.bisect === true };
     const explained = await explainRun(run, options);
     if (explained.outcome === 'explained') {
@@ -130,37 +129,21 @@ async function minimize(args: Arguments): Promise<WhyResult> {
     const reason = changed.length === 0 ? '' : ` (changed: ${singleLine(changed.join(', '))})`;
     onStep(`the exact run: no such violation${reason}; trying other seeds`);
   }
-  await using trials = new TrialRuns({
-    directory,
-    config: withoutSchedule(config),
-    plan: run.plan,
-    hasViolation: (outcome, rerun) => hasViolationOf(run, outcome, rerun),
-    signal,
-  });
-  // A rerun may lead with another kind of wrong result.
-  const focus = run.focus ?? [mainViolation(run)].find((each) => each && isWrongResult(each));
-  const cause = await findCause(run, trials, {
-    directory: path,
-    tries,
-    counted,
-    isExact,
-    signal,
-    readRun: async (rerun) => ({ ...(await readCheckedRun(rerun)), focus }),
-    onStep,
-  });
-  // The exact rerun counts too.
-  if (cause === undefined)
+  const options = { config: withoutSchedule(config), rerunner, repeat: counted, signal, onStep };
+  const answer = await explainInexactRun(run, options);
+  if (answer === undefined)
     return {
-      ...notSeenAgain(run, trials.runs + Number(isExact), interruption.by() !== undefined),
+      ...notSeenAgain(run, rerunner.finishedRuns, interruption.by() !== undefined),
       ...locationOf(path),
     };
-  const sentence = await printCause(cause, trials, evidence, {
-    isExact,
-    focus,
-    isInterrupted: interruption.signal.aborted,
-  });
-  await showOnOriginalPage({ directory: path, run }, cause.shown.directory);
-  return minimizedResult(sentence, cause.shown.directory);
+  printParagraph(answer.sentence);
+  if (answer.faultNeed !== undefined) printParagraph(answer.faultNeed);
+  if (!answer.isConfirmed)
+    printParagraph(`${stopText(interruption.signal.aborted)} before these steps could be confirmed.`);
+  await printEvidence(answer, evidence);
+  printCommands(answer.directory, await prepareRepeat(answer.smallest, join(directory, 'smallest')));
+  await showOnOriginalPage({ directory: path, run }, answer.directory);
+  return minimizedResult(answer.sentence, answer.directory);
 }
 
 /** Stopping a run, collecting the evidence and writing the reports take time too, so the search and the evidence end before the budget does. */
@@ -234,30 +217,6 @@ async function printMinimalRun(
   if (search.aborted) printParagraph('The search ended early, so this is the best result so far.');
   await printEvidence(minimal, evidence);
   printCommands(minimal.directory, ['replay', minimal.directory]);
-}
-
-async function printCause(
-  cause: Cause,
-  trials: TrialRuns,
-  evidence: AbortSignal,
-  {
-    isExact,
-    focus,
-    isInterrupted,
-  }: Pick<FocusedRun, 'focus'> & Readonly<Record<'isExact' | 'isInterrupted', boolean>>,
-): Promise<string> {
-  const { shown, smallest, tries: all } = cause;
-  const answer = await saveCause(cause, trials.configOf(cause.workloadVariant), focus);
-  printParagraph(answer.sentence);
-  if (answer.faultNeed !== undefined) printParagraph(answer.faultNeed);
-  if (all === 0) printParagraph(`${stopText(isInterrupted)} before these steps could be confirmed.`);
-  await printEvidence(answer, evidence);
-  // In the simulator, a different command line produces a different run, so suggest a replay.
-  const command = isExact
-    ? ['replay', shown.directory]
-    : [...(await trials.commandOf(smallest, 'smallest')), '--seed', String(shown.seed)];
-  printCommands(shown.directory, command);
-  return answer.sentence;
 }
 
 async function printEvidence(answer: Answer, signal: AbortSignal): Promise<void> {

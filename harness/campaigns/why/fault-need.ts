@@ -4,13 +4,22 @@ import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { occurredAt, type RunViolation } from '../runner/run-violation.ts';
+import { reproduces, type ViolationName } from '../runner/attempt.ts';
+import { occurredAt, type RunViolation, violationsIn } from '../runner/run-violation.ts';
+import type { Rerun } from './rerunner.ts';
 
 /** The reruns without any fault that did not have the violation. */
 export interface FaultFreeReruns {
   readonly runs: number;
   /** The sentence of another wrong result that one of them had. One bug often causes several kinds. */
   readonly otherViolation?: string | undefined;
+}
+
+export function withRerun(before: FaultFreeReruns, rerun: Rerun, wanted: ViolationName): FaultFreeReruns {
+  if (rerun.outcome === 'canceled' || rerun.outcome === 'error') return before;
+  const others = rerun.outcome === 'violation' ? violationsIn(rerun.run) : [];
+  const otherViolation = before.otherViolation ?? others.find((each) => reproduces(wanted, each))?.sentence;
+  return { runs: before.runs + 1, otherViolation };
 }
 
 /** `run` is the smallest one that has the violation. */

@@ -30,7 +30,8 @@ it('targets the leader, even if its leadership was observed a moment later', () 
 it.each([
   ['stale-read', true],
   ['reads-disagree', false],
-])('a rerun with the violation %s shows a stale read again: %s', async (shape, isSame) => {
-  const rerun = { conclusion: 'violation', sentence: '', violations: [{ shape, sentence: '' }] } as const;
-  expect(await hasViolationOf(staleRun(), rerun, 'unused')).toBe(isSame);
+] as const)('a rerun with the violation %s shows a stale read again: %s', (shape, isSame) => {
+  const run = staleRun();
+  const counterexamples = (run.result.counterexamples ?? []).map((each) => ({ ...each, shape }));
+  expect(hasViolationOf(run, { ...run, result: { ...run.result, counterexamples } })).toBe(isSame);
 });

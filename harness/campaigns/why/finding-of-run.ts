@@ -17,18 +17,11 @@ import { recordedUntil } from '../../plan/faults/shorter-recording.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { namesWrongResult } from '../../verdict/signatures.ts';
-import {
-  isWrongResult,
-  type RunOutcome,
-  reproducesKinds,
-  signatureOf,
-  violationsOf,
-} from '../runner/attempt.ts';
+import { isWrongResult, outcomeOf, reproducesKinds, signatureOf, violationsOf } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
-import { readCheckedRun } from '../runner/read-checked-run.ts';
 import { isSameKind, type RunViolation, violationsIn } from '../runner/run-violation.ts';
-import type { Span } from './shrink-faults.ts';
+import type { Span } from './schedule.ts';
 
 /** Enough tries to reproduce the violation for as long as the bug exists. */
 export const defaultTries = 20;
@@ -103,19 +96,12 @@ export function kindsOfRun(run: FocusedRun): string[] {
 }
 
 /** Whether a rerun with other randomness has the same kind of violation as the run. */
-export async function hasViolationOf(
-  run: FocusedRun,
-  rerun: RunOutcome,
-  directory: string,
-): Promise<boolean> {
+export function hasViolationOf(run: FocusedRun, rerun: TestRun): boolean {
   const wanted = mainViolation(run);
-  if (wanted === undefined || !isWrongResult(wanted)) return reproducesKinds(rerun, kindsOfRun(run));
-  if (rerun.violations.some((each) => isSameKind(wanted, each))) return true;
+  if (wanted === undefined || !isWrongResult(wanted))
+    return reproducesKinds(outcomeOf(rerun), kindsOfRun(run));
   // A rerun ends at its first wrong result, which may be too early to tell that the write is lost.
-  return (
-    signatureOf(wanted) === 'lost-write' &&
-    violationsIn(await readCheckedRun(directory)).some((each) => isSameKind(each, wanted))
-  );
+  return violationsIn(rerun).some((each) => isSameKind(wanted, each) || isSameKind(each, wanted));
 }
 
 /** Relative to the start of the fault phase. */

@@ -1,5 +1,5 @@
 import { assert, describe, expect, it } from 'vitest';
-import { earlyEnds, type Failure, minimizeRun } from './minimize-run.ts';
+import { earlyEnds, type Failure, likelySchedules, minimizeRun, removeFaults } from './minimize-run.ts';
 import type { RunSize } from './run-size.ts';
 import { type Schedule, startOf } from './schedule.ts';
 
@@ -22,6 +22,7 @@ async function minimize(fails: (schedule: Schedule) => boolean, when: object = t
   let runs = 0;
   const failure = (failing: Schedule): Failure => ({ schedule: failing, bystanders, size, ...when });
   const { smallest, withFullLoad, hasTriedEachFault } = await minimizeRun(failure(schedule), {
+    isExact: true,
     maxSize: size,
     scriptsOf: () => [],
     hasBudget: (stage) => runs < maxRuns + (stage === 'load' ? 5 : 0),
@@ -87,6 +88,7 @@ describe('the size of the result', () => {
   async function smallestWith(sizeOf: (schedule: Schedule) => RunSize | undefined) {
     const original: Failure = { schedule, bystanders, size, ...times };
     const { smallest } = await minimizeRun(original, {
+      isExact: true,
       maxSize: size,
       scriptsOf: () => [script],
       hasBudget: () => true,
@@ -124,6 +126,59 @@ describe('the size of the result', () => {
     });
     expect([smallest?.size.operations, smallest?.schedule.injections.length]).toEqual([2, 1]);
   });
+});
+
+describe('a run that is not exact', () => {
+  /** Each fault lasts 4 s, and starts 5 s after the one before it. */
+  const whole: Schedule = {
+    ...schedule,
+    injections: [1, 2, 3, 4, 5, 6].map((n) => [
+      { atMs: n * 5_000 - 4_000, tookMs: 0, f: 'kill' },
+      { atMs: n * 5_000, tookMs: 0, f: 'start' },
+    ]),
+    endMs: 31_000,
+  };
+  const original: Failure = { schedule: whole, size };
+
+  function searchFor(fails: (schedule: Schedule) => boolean) {
+    const tried: Schedule[] = [];
+    const attempt = async (candidate: Schedule): Promise<Failure | undefined> => {
+      tried.push(candidate);
+      return fails(candidate) ? { schedule: candidate, size } : undefined;
+    };
+    return { tried, options: { attempt, isExact: false, hasBudget: () => true, scriptsOf: () => [] } };
+  }
+
+  it('is first tried with the faults that overlap the violation most', () => {
+    // The fault at 16 s began later, and overlaps less of the violation.
+    const likely = likelySchedules(whole, { fromMs: 12_000, toMs: 16_500 });
+    expect(likely.map(({ injections }) => injections.map(startOf))).toEqual([
+      [11_000],
+      [11_000, 16_000],
+      [6_000, 11_000, 16_000, 21_000],
+    ]);
+  });
+
+  it('gets a shorter fault and fewer clients, but no new seed', async () => {
+    const { tried, options } = searchFor((each) => has(each, 26_000));
+    const { smallest } = await minimizeRun(original, options);
+    expect(smallest?.schedule).toMatchObject({
+      injections: [[{ atMs: 26_000 }, { atMs: 28_000 }]],
+      hasFewerClients: true,
+    });
+    expect(tried.map(({ injections }) => injections.length)).toEqual([0, 1, 1, 1]);
+    expect(tried.flatMap(({ reseed }) => reseed)).toEqual([]);
+  });
+
+  it.each([[[]], [[3]], [[1, 4]]])(
+    'keeps only the faults %j, with their times, and tries no schedule twice',
+    async (indexes) => {
+      const needed = whole.injections.filter((_, index) => indexes.some((each) => each === index));
+      const { tried, options } = searchFor((each) => has(each, ...needed.map(startOf)));
+      expect((await removeFaults(original, options)).schedule).toEqual({ ...whole, injections: needed });
+      expect(new Set(tried.map((each) => JSON.stringify(each))).size).toBe(tried.length);
+    },
+  );
 });
 
 it('the first reruns are cut short, whether or not the violation has a time', () => {

@@ -1,6 +1,7 @@
-// Minimizes a deterministic run: cuts it at the violation, removes faults, and then replaces or reduces its load. A change is kept only
-// if the run still fails, and changes late in the run are tried first, because everything before them stays identical.
+// The search behind `why` and `test --shrink`: cuts a run at its violation, removes faults, and then replaces or reduces its load. A change
+// is kept only if the run still fails. Changes late in the run are tried first, because an exact run stays identical up to them.
 
+import assert from 'node:assert';
 import { plural } from '../../../checkers/plural.ts';
 import { momentText } from '../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
@@ -9,7 +10,17 @@ import { fromTime } from '../../plan/faults/variations.ts';
 import type { Bystanders } from '../runner/run-violation.ts';
 import { faultCountText } from './fault-count.ts';
 import { isWithin, type RunSize } from './run-size.ts';
-import { cutAt, type Injection, reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
+import {
+  cutAt,
+  findHeal,
+  type Injection,
+  reseededAt,
+  type Schedule,
+  type Span,
+  slackMs,
+  startOf,
+  withShorterFaults,
+} from './schedule.ts';
 
 /** A run with the violation. */
 export interface Failure {
@@ -19,7 +30,8 @@ export interface Failure {
   readonly atMs?: number;
   /** When it happened. The history may prove its kind only later. */
   readonly occurredMs?: number;
-  readonly bystanders: Bystanders;
+  /** Absent if they differ from one rerun to the next. */
+  readonly bystanders?: Bystanders;
   readonly size: RunSize;
 }
 
@@ -28,10 +40,12 @@ export type Stage = 'cut' | 'faults' | 'script' | 'load';
 export interface MinimizeOptions<F extends Failure> {
   /** Runs the schedule, and resolves to undefined if it does not show the violation of `best`. `step` describes the change. */
   readonly attempt: (schedule: Schedule, step: string, best: F, stage?: Stage) => Promise<F | undefined>;
+  /** Whether a schedule always gives the same run. If not, `attempt` must try it several times. */
+  readonly isExact: boolean;
   /** The scripts that may replace a run's workload, the smallest first. */
   readonly scriptsOf: (failure: F) => readonly FaultRecording[];
-  /** The size of the user's run. The search may pass through larger ones, since clients get more done with fewer faults. */
-  readonly maxSize: RunSize;
+  /** The size of the user's run, if the result must not exceed it. The search may pass through larger ones, since clients get more done with fewer faults. */
+  readonly maxSize?: RunSize;
   /** Whether the stage may start another run. */
   readonly hasBudget: (stage: Stage) => boolean;
 }
@@ -47,10 +61,11 @@ export interface Minimized<F> {
 
 /** A run that is shorter by less than this is not worth a rerun. */
 const minSavingMs = 250;
-/** Removing a fault changes the rest of the run, so one valid rerun does not show that the fault is needed. */
-const faultRounds = 3;
-/** With few operations, it is often chance whether a fault hits one, so the smallest script gets several seeds. */
-const scriptRounds = 6;
+/**
+ * How many seeds an exact run gets. Removing a fault changes the rest of the run, so one valid rerun does not show that the fault is
+ * needed. With few operations, it is often chance whether a fault hits one, so the smallest script gets even more.
+ */
+const exactRounds = { faults: 3, script: 6 };
 
 /** Without a time, the first reruns cover these shares of the run. */
 const earlyShares = [1 / 8, 1 / 3];
@@ -62,22 +77,48 @@ export function earlyEnds({ endMs }: Schedule, violationMs: number | undefined):
   return ends.filter((ms) => ms >= slackMs && ms < endMs);
 }
 
+/** The schedules to try before one with all faults: the fault that overlaps the violation most, and then twice as many each time. */
+export function likelySchedules(whole: Schedule, violation: Span): readonly Schedule[] {
+  const overlapMs = (injection: Injection): number =>
+    Math.min(findHeal(injection)?.atMs ?? Infinity, violation.toMs) -
+    Math.max(startOf(injection), violation.fromMs);
+  const ranked = whole.injections.toSorted((a, b) => overlapMs(b) - overlapMs(a));
+  const schedules: Schedule[] = [];
+  for (let count = 1; count < ranked.length; count *= 2) {
+    const likely = ranked.slice(0, count);
+    schedules.push({ ...whole, injections: whole.injections.filter((each) => likely.includes(each)) });
+  }
+  return schedules;
+}
+
 export async function minimizeRun<F extends Failure>(
   original: F,
   options: MinimizeOptions<F>,
 ): Promise<Minimized<F>> {
   const search = new Search(original, options);
-  await search.cut();
+  // In any other run, the violation comes at another time in each rerun.
+  if (options.isExact) await search.cut();
   await search.dropLateFaults();
   const hasTriedEachFault = await search.removeFaults();
+  if (!options.isExact) await search.shortenFaults();
   const withFullLoad = search.best;
   await search.dropLateFaults();
   if (!(await search.replaceLoad())) {
     await search.trim();
-    await search.removeLoad();
+    await (options.isExact ? search.stopBystanders() : search.reduceClients());
     await search.dropLateFaults();
   }
   return { smallest: search.smallest, withFullLoad, hasTriedEachFault };
+}
+
+/** Only the stage that removes faults. The others keep their times. */
+export async function removeFaults<F extends Failure>(
+  original: F,
+  options: Omit<MinimizeOptions<F>, 'scriptsOf'>,
+): Promise<F> {
+  const search = new Search(original, { ...options, scriptsOf: () => [] });
+  await search.removeFaults();
+  return search.best;
 }
 
 class Search<F extends Failure> {
@@ -91,8 +132,8 @@ class Search<F extends Failure> {
 
   constructor(original: F, options: MinimizeOptions<F>) {
     this.best = original;
-    this.smallest = isWithin(original.size, options.maxSize) ? original : undefined;
     this.#options = options;
+    this.smallest = this.#fits(original) ? original : undefined;
     this.#tried.add(JSON.stringify(original.schedule));
   }
 
@@ -122,7 +163,7 @@ class Search<F extends Failure> {
   /** Resolves to whether the first round was completed. */
   async removeFaults(): Promise<boolean> {
     let isComplete = true;
-    for (let round = 0; round < faultRounds; round++) {
+    for (let round = 0; round < this.#countRounds('faults'); round++) {
       await this.#keepFaults(() => false, round);
       await this.#keepLatestFaults(round);
       for (const kind of new Set(this.best.schedule.injections.map(([first]) => first?.f)))
@@ -139,11 +180,18 @@ class Search<F extends Failure> {
     return isComplete;
   }
 
+  async shortenFaults(): Promise<void> {
+    for (;;) {
+      const shorter = withShorterFaults(this.best.schedule);
+      if (shorter === undefined || !(await this.#try(shorter, 'shorter faults', 'faults'))) return;
+    }
+  }
+
   /** Resolves to whether a script shows the violation. */
   async replaceLoad(): Promise<boolean> {
     const { schedule } = this.best;
     const scripts = this.#options.scriptsOf(this.best);
-    for (let round = 0; round < scriptRounds; round++) {
+    for (let round = 0; round < this.#countRounds('script'); round++) {
       for (const script of round === 0 ? scripts : scripts.slice(0, 1)) {
         const scripted = { ...schedule, script };
         const step = `${plural(script.operations?.length ?? 0, 'operation')} in ${timeText(script.lengthMs)}`;
@@ -163,12 +211,13 @@ class Search<F extends Failure> {
   }
 
   /** Stops the clients and keys that the violation does not involve: from the start, or else from its first operation. */
-  async removeLoad(): Promise<void> {
+  async stopBystanders(): Promise<void> {
     for (const [setting, member, noun] of [
       ['stopKeys', 'keys', 'key'],
       ['stopClients', 'threads', 'client'],
     ] as const) {
       const { schedule, bystanders, fromMs = 0 } = this.best;
+      assert(bystanders, 'an exact run has known bystanders');
       const stopped: readonly (string | number)[] = bystanders[member];
       for (const ms of stopped.length === 0 ? [] : [0, fromMs]) {
         const entries = [...new Set([...schedule[setting], ...stopped.map((each) => fromTime(each, ms))])];
@@ -176,6 +225,10 @@ class Search<F extends Failure> {
         if (await this.#try({ ...schedule, [setting]: entries }, step, 'load')) break;
       }
     }
+  }
+
+  async reduceClients(): Promise<void> {
+    await this.#try({ ...this.best.schedule, hasFewerClients: true }, 'fewer clients', 'load');
   }
 
   /** Tries only the faults that overlap the violation, or the last one before it. */
@@ -197,6 +250,15 @@ class Search<F extends Failure> {
     await this.#try(round === 0 ? fewer : reseededAt(fewer, startOf(removed), round), step, 'faults');
   }
 
+  #countRounds(stage: keyof typeof exactRounds): number {
+    return this.#options.isExact ? exactRounds[stage] : 1;
+  }
+
+  #fits({ size }: F): boolean {
+    const { maxSize } = this.#options;
+    return maxSize === undefined || isWithin(size, maxSize);
+  }
+
   #endAt(ms: number, stage: Stage = 'cut'): Promise<boolean> {
     return this.#try(cutAt(this.best.schedule, ms), `cut at ${timeText(ms)}`, stage);
   }
@@ -209,10 +271,9 @@ class Search<F extends Failure> {
       return false;
     }
     this.#tried.add(name);
-    const { attempt, maxSize } = this.#options;
-    const failure = await attempt(schedule, step, this.best, stage);
+    const failure = await this.#options.attempt(schedule, step, this.best, stage);
     if (failure === undefined) return false;
-    const fits = isWithin(failure.size, maxSize);
+    const fits = this.#fits(failure);
     // Less load can make a run larger, because its phases wait for calls to succeed.
     if (!fits && (stage === 'script' || stage === 'load')) return false;
     this.best = failure;

@@ -1,4 +1,4 @@
-// Runs variations of a deterministic test, and measures their cost in trials: multiples of the CPU time of the longest one,
+// Runs variations of a test, and measures their cost in trials: multiples of the CPU time of the longest one,
 // which is at most the original's.
 
 import { existsSync } from 'node:fs';
@@ -6,13 +6,14 @@ import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { shortened, singleLine } from '../../../reports/text/safe-text.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
 import { faultFileText } from '../../plan/faults/recorded-faults.ts';
-import { toArgv } from '../../plan/flags/config-command.ts';
+import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';
 import { TestRunner } from '../runner/test-runner.ts';
@@ -37,7 +38,10 @@ export interface RerunnerOptions {
 interface RunOptions {
   /** Keeps the directory even if the run has no violation. */
   readonly isKept?: boolean;
-  readonly script?: FaultRecording | undefined;
+  /** For `--faults`. */
+  readonly recording?: FaultRecording | undefined;
+  /** Cancels only this run. */
+  readonly cancel?: AbortSignal;
 }
 
 /** Limits the number of runs if they cost almost nothing. */
@@ -45,6 +49,8 @@ const minTrialsPerRun = 0.2;
 
 export class Rerunner implements AsyncDisposable {
   runs = 0;
+  /** The runs that were not canceled. */
+  finishedRuns = 0;
   readonly #options: RerunnerOptions;
   readonly #runner = new TestRunner();
   readonly #startCost = costMs();
@@ -73,15 +79,20 @@ export class Rerunner implements AsyncDisposable {
     return Math.min(byCpu, (deadline - performance.now()) / this.#recent.ms - reserved);
   }
 
-  async run(config: SavedConfig, { isKept = false, script }: RunOptions = {}): Promise<Rerun> {
-    if (this.#options.signal.aborted) return { outcome: 'canceled' };
+  async run(config: SavedConfig, { isKept = false, recording, cancel }: RunOptions = {}): Promise<Rerun> {
+    const signal = cancel ? AbortSignal.any([this.#options.signal, cancel]) : this.#options.signal;
+    if (signal.aborted) return { outcome: 'canceled' };
     const name = `run-${++this.runs}`;
     const [cost, began, runs] = [costMs(), performance.now(), this.runs];
     const others = this.#active++;
     try {
-      const rerun = await (script ? this.#executeScript(config, name, script) : this.#execute(config, name));
+      const rerun = await (recording
+        ? this.#executeRecording(config, name, recording, signal)
+        : this.#execute(config, name, signal));
       if (rerun.outcome === 'no violation' && !isKept) await this.#remove(name);
-      return rerun.outcome !== 'violation' && this.#options.signal.aborted ? { outcome: 'canceled' } : rerun;
+      if (rerun.outcome !== 'violation' && signal.aborted) return { outcome: 'canceled' };
+      this.finishedRuns++;
+      return rerun;
     } finally {
       this.#active--;
       const used = Math.max(1, costMs() - cost);
@@ -114,31 +125,35 @@ export class Rerunner implements AsyncDisposable {
     return rm(join(this.#options.directory, name), { recursive: true, force: true });
   }
 
-  async #executeScript(config: SavedConfig, name: string, script: FaultRecording): Promise<Rerun> {
-    const directory = join(this.#options.directory, name);
-    const faults = join(directory, 'faults.json');
-    await mkdir(directory, { recursive: true });
-    await writeFile(faults, faultFileText(script));
-    const rerun = await this.#execute({ ...config, faults }, name);
+  async #executeRecording(
+    config: SavedConfig,
+    name: string,
+    recording: FaultRecording,
+    signal: AbortSignal,
+  ): Promise<Rerun> {
+    const { directory, plan } = this.#options;
+    const faults = await saveRecording(join(directory, name), recording);
+    const rerun = await this.#execute({ ...config, faults }, name, signal);
     // With its own copy, the run still replays after it has been moved.
-    if (rerun.outcome === 'violation') await copyFile(faults, join(rerun.directory, replayedFaultsFile));
+    if (rerun.outcome === 'violation' && traitsOf(plan.environment.name).isDeterministic)
+      await copyFile(faults, join(rerun.directory, replayedFaultsFile));
     return rerun;
   }
 
-  async #execute(config: SavedConfig, name: string): Promise<Rerun> {
-    const { directory: out, plan, signal } = this.#options;
+  async #execute(config: SavedConfig, name: string, signal: AbortSignal): Promise<Rerun> {
+    const { directory: out, plan } = this.#options;
     const { summary, environment } = plan;
     if (environment.simulatesController !== true) {
       const test = {
         name,
         system: summary.system.name,
         environment: environment.name,
-        words: toArgv(config),
+        words: toConfirmedArgv(config),
       };
       const { conclusion, sentence, folder } = await this.#runner.run(test, out, signal);
       if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
       if (conclusion !== 'violation' || folder === undefined) return { outcome: 'no violation' };
-      return this.#checked(join(out, folder));
+      return readRerun(join(out, folder), signal);
     }
     // Without a worker process or reports, a run costs little more than a fuzz trial.
     let lastLine = 'the simulator recorded nothing';
@@ -154,23 +169,31 @@ export class Rerunner implements AsyncDisposable {
       });
       if (folder === undefined) return { outcome: 'error', reason: lastLine };
       if (exitCode === exitCodes.valid) return { outcome: 'no violation', directory: folder };
-      return await this.#checked(join(out, relative(out, folder)));
+      return await readRerun(join(out, relative(out, folder)), signal);
     } catch (error) {
       if (error instanceof EnvironmentError) return { outcome: 'error', reason: error.message };
       throw error;
     }
   }
+}
 
-  async #checked(directory: string): Promise<Rerun> {
-    // An interrupted run does not replay.
-    if (this.#options.signal.aborted) return { outcome: 'canceled' };
-    const run = await readCheckedRun(directory, { isOwnRun: true });
-    const { conclusion, sentence } = run.verdict;
-    if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
-    return conclusion === 'violation'
-      ? { outcome: 'violation', directory, run }
-      : { outcome: 'no violation', directory };
-  }
+async function readRerun(directory: string, signal: AbortSignal): Promise<Rerun> {
+  // An interrupted run does not replay.
+  if (signal.aborted) return { outcome: 'canceled' };
+  const run = await readCheckedRun(directory, { isOwnRun: true });
+  const { conclusion, sentence } = run.verdict;
+  if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
+  return conclusion === 'violation'
+    ? { outcome: 'violation', directory, run }
+    : { outcome: 'no violation', directory };
+}
+
+/** Resolves to the file for `--faults`. */
+export async function saveRecording(directory: string, recording: FaultRecording): Promise<string> {
+  const file = join(directory, 'faults.json');
+  await mkdir(directory, { recursive: true });
+  await writeFile(file, faultFileText(recording));
+  return file;
 }
 
 /** For a rerun that lacks the wanted violation. */

@@ -2,9 +2,7 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { plural } from '../../../checkers/plural.ts';
 import { writeReports } from '../../check/write-reports.ts';
-import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { findingText, type KeptFinding } from '../../plan/faults/saved-finding.ts';
 import {
   type Evidence,
@@ -20,13 +18,8 @@ import { electionSteps } from '../evidence/election-steps.ts';
 import { withLogEvidence } from '../evidence/log-evidence.ts';
 import { Inspector, savedPlanFromHere } from '../inspection/inspector.ts';
 import { signatureOf } from '../runner/attempt.ts';
-import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
-import { readCheckedRun } from '../runner/read-checked-run.ts';
 import { type RunViolation } from '../runner/run-violation.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
-import { faultNeedText } from './fault-need.ts';
-import type { Cause } from './find-cause.ts';
-import { findingOfRun, violationSentence } from './finding-of-run.ts';
 
 export const causeFile = 'cause.json';
 
@@ -39,23 +32,6 @@ export interface Answer {
   readonly sentence: string;
   /** What the reruns have shown about its faults. */
   readonly faultNeed: string | undefined;
-}
-
-/** `config`: the test with the workload's clients, without its faults and seed. */
-export async function saveCause(
-  cause: Cause,
-  config: SavedConfig,
-  focus: FocusedRun['focus'],
-): Promise<Answer> {
-  const { shown, times, tries, workloadVariant, faultFree, hasTriedEachFault } = cause;
-  const run = { ...(await readCheckedRun(shown.directory)), focus };
-  const what = violationSentence(run, true);
-  const sentence = tries === 0 ? what : `${what} (in ${times} of ${plural(tries, 'run')})`;
-  const violation = mainViolation(run);
-  const faultNeed = violation && faultNeedText(run, violation, faultFree, hasTriedEachFault);
-  const answer = { directory: shown.directory, run, violation, sentence, faultNeed };
-  await saveAnswer(answer, findingOfRun(run, workloadVariant.recording, config, true));
-  return answer;
 }
 
 export async function saveAnswer(answer: Answer, finding: KeptFinding): Promise<void> {

@@ -1,4 +1,4 @@
-// The parts of a deterministic run that `why` varies, and the test config for each variation.
+// The parts of a run that `why` varies. An exact run gets each variation as a test config, and any other as a fault recording.
 
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
@@ -10,6 +10,7 @@ import {
   nemesisValues,
   type RecordedCall,
   recordedInjections,
+  withInjections,
 } from '../../plan/faults/fault-recording.ts';
 import { actualEndMs, dueEndMs } from '../../plan/faults/main-end.ts';
 import {
@@ -24,7 +25,13 @@ import type { TestRun } from '../../run-directory/finished-run.ts';
 /** The call that injects a fault, followed by those that heal it. */
 export type Injection = readonly RecordedCall[];
 
-/** Times are milliseconds in the history. */
+/** In the same time as the schedule. */
+export interface Span {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** Times are milliseconds: in the history for an exact run, and otherwise from the start of the main phase. */
 export interface Schedule {
   readonly injections: readonly Injection[];
   /** The end of the main phase. Recovery and final reads follow. */
@@ -32,6 +39,8 @@ export interface Schedule {
   readonly stopClients: readonly string[];
   readonly stopKeys: readonly string[];
   readonly reseed: readonly string[];
+  /** One client per node, at a lower rate. */
+  readonly hasFewerClients?: true;
   /** Replaces the workload and the phases, and has the injections at times of its own. */
   readonly script?: FaultRecording;
 }
@@ -39,11 +48,30 @@ export interface Schedule {
 /** Time to leave after the violation in a changed run, which may show it later. */
 export const slackMs = 1_000;
 
+/** Shortening faults below this would save less time than the extra tries take. */
+const shortFaultMs = 2_000;
+
 /** The resolution of timers in the built-in register's simulator. */
 const nanosPerUs = 1_000;
 
 export function startOf([first]: Injection): number {
   return first?.atMs ?? 0;
+}
+
+/** The last call that heals it, if there is one. */
+export function findHeal(injection: Injection): RecordedCall | undefined {
+  return injection.slice(1).at(-1);
+}
+
+/** A recording may have heals after its end, which a schedule would leave out. */
+export function toSchedule(recording: FaultRecording): Schedule {
+  const endMs = Math.max(recording.lengthMs, ...recording.calls.map(({ atMs }) => atMs + 1));
+  return { injections: recordedInjections(recording), endMs, stopClients: [], stopKeys: [], reseed: [] };
+}
+
+/** `whole` is the recording from which the schedule was derived. */
+export function toRecording({ injections, endMs }: Schedule, whole: FaultRecording): FaultRecording {
+  return { ...withInjections(whole, injections), lengthMs: endMs };
 }
 
 /** The schedule that repeats the run. */
@@ -106,6 +134,29 @@ export function cutAt(schedule: Schedule, ms: number): Schedule {
     .map((calls) => calls.filter(({ atMs }) => atMs < endMs))
     .filter((calls) => calls.length > 0);
   return { ...schedule, endMs, injections };
+}
+
+/** Halves the time for which each fault is held. Undefined if all of them are short already. */
+export function withShorterFaults(schedule: Schedule): Schedule | undefined {
+  const { injections, endMs } = schedule;
+  const heldMs = (injection: Injection): number =>
+    (findHeal(injection)?.atMs ?? endMs) - endOf(injection.slice(0, 1));
+  if (injections.every((injection) => heldMs(injection) <= shortFaultMs)) return undefined;
+  const shorter = injections.map((injection) => {
+    const struckMs = endOf(injection.slice(0, 1));
+    return injection.map((call, index) =>
+      index === 0 ? call : { ...call, atMs: (struckMs + call.atMs) / 2 },
+    );
+  });
+  // A fault without a heal lasts until the end.
+  const restShare = injections.every(findHeal) ? 1 : 0.5;
+  const restMs = Math.max(1, restShare * (endMs - endOf(injections.flat())));
+  return { ...schedule, injections: shorter, endMs: endOf(shorter.flat()) + restMs };
+}
+
+/** When the last of the calls completes. */
+export function endOf(calls: readonly RecordedCall[]): number {
+  return calls.reduce((ms, { atMs, tookMs }) => Math.max(ms, atMs + tookMs), 0);
 }
 
 /** A schedule that is unchanged up to `atMs`, and uses fresh randomness from then on. */

@@ -11,10 +11,10 @@ import { crashChecker } from '../../verdict/checks/crash-checker.fixture.ts';
 import { withLogEvidence } from '../evidence/log-evidence.ts';
 import { focused, mainViolation } from '../runner/main-violation.ts';
 import { violationsIn } from '../runner/run-violation.ts';
-import { findCause } from './find-cause.ts';
 import { kindsOfRun, violationSentence } from './finding-of-run.ts';
+import { explainInexactRun } from './inexact/explain-inexact-run.ts';
 import { endingAtViolation } from './rerun-config.ts';
-import type { TrialRuns } from './trial-runs.ts';
+import type { Rerunner } from './rerunner.ts';
 
 const fault = (f: string, seconds: number, evidence: object) =>
   [
@@ -62,23 +62,19 @@ it('a rerun continues after a known kind that also covers another violation', as
 
 it('reruns with other seeds fail fast only if the run has no other violation', async () => {
   const failsFast = async (run: TestRun): Promise<boolean> => {
-    const tried = vi
-      .fn<TrialRuns['run']>()
-      .mockResolvedValue({ shown: [], runs: 1, failure: undefined, other: undefined });
-    await findCause(
-      run,
-      { run: tried },
+    const tried = vi.fn<Rerunner['run']>().mockResolvedValue({ outcome: 'no violation' });
+    const checker = { checker: 'linearizable', model: 'cas-register' } as const;
+    await explainInexactRun(
+      { ...run, plan: { ...run.plan, checker } },
       {
-        directory: 'run',
-        tries: 1,
-        counted: 1,
-        isExact: false,
+        rerunner: { run: tried },
+        config: { workload: 'register' },
+        repeat: 1,
         signal: new AbortController().signal,
         onStep() {},
-        readRun: () => Promise.resolve(run),
       },
     );
-    return tried.mock.calls.some(([, { failFast }]) => failFast);
+    return tried.mock.calls.some(([{ failFast }]) => failFast);
   };
   expect(await failsFast(await crashedTwice())).toBe(false);
   expect(await failsFast(await scriptedRun(['n1 write x 1', 'n1 read x 7']))).toBe(true);

@@ -1,5 +1,5 @@
-// `faultline test … --faults RUN --shrink`: only the first step of `faultline why`, with this command's flags rather than the
-// run's. Real clusters answer differently each time, so each schedule gets several tries.
+// `faultline test … --faults RUN --shrink`: only the stage of `faultline why` that removes faults, with this command's flags
+// rather than the run's. Real clusters answer differently each time, so each schedule gets several tries.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -7,94 +7,99 @@ import { plural } from '../../../checkers/plural.ts';
 import { shadedSpans, spanText } from '../../../reports/model/fault-history.ts';
 import { firstClauseOf } from '../../../reports/model/sentence-parts.ts';
 import { reportLink } from '../../../reports/text/report-link.ts';
-import { shortened } from '../../../reports/text/safe-text.ts';
-import { traitsOf } from '../../core/environment-traits.ts';
+import { writeReports } from '../../check/write-reports.ts';
 import { exitCodeOf, exitCodes } from '../../core/exit-codes.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
-import { type FaultRecording, recordedInjections } from '../../plan/faults/fault-recording.ts';
+import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
 import { integerInRange } from '../../plan/flags/flag-values.ts';
 import type { TestArguments } from '../../plan/flags/test-options.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
-import { readSavedRun } from '../../run-directory/read-run.ts';
 import { hasReport } from '../../run-directory/result-location.ts';
+import { openRunDirectory } from '../../run-directory/run-directory.ts';
 import { createSeriesDirectory } from '../../run-directory/series-directory.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { print } from '../../terminal/runnable-commands.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { namesWrongResult } from '../../verdict/signatures.ts';
-import { attemptOf, reproducesKinds } from '../runner/attempt.ts';
+import { attemptOf, outcomeOf, reproducesKinds } from '../runner/attempt.ts';
 import { countFaults, faultCountText } from './fault-count.ts';
-import { neededFaults } from './shrink-faults.ts';
-import { type Shown, TrialRuns } from './trial-runs.ts';
-
-const DEFAULT_TRIES = 3;
+import {
+  defaultTries,
+  describeMisses,
+  type FailingVariant,
+  prepareRepeat,
+  type RetryOptions,
+  retry,
+} from './inexact/retry.ts';
+import { removeFaults } from './minimize-run.ts';
+import { Rerunner } from './rerunner.ts';
+import { type Schedule, toRecording, toSchedule } from './schedule.ts';
 
 export async function shrinkTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
-  const tries = integerInRange('repeat', args.repeat ?? DEFAULT_TRIES, 1, 1000);
+  const tries = integerInRange('repeat', args.repeat ?? defaultTries, 1, 1000);
   const all = recording as FaultRecording;
   const directory = await createSeriesDirectory(args.out, 'thin', new Date());
   const status = new StatusLine();
-  const count = plural(countFaults(recordedInjections(all)), 'fault');
+  const whole = toSchedule(all);
+  const count = plural(countFaults(whole.injections), 'fault');
   status.print(`${count}, up to ${plural(tries, 'run')} per schedule, in ${directory}`);
   using interruption = onInterrupt(status.print, () => {}, 'stopping the current run');
   const { signal } = interruption;
   const kinds = await kindsIn(args.faults ?? '');
   // Only the wrong results count if there are any, so another kind must not end a rerun before them.
   const failFast = kinds.every(namesWrongResult) || !kinds.some(namesWrongResult);
-  await using trials = new TrialRuns({
-    directory,
-    config: without(parseSavedConfig(plan.summary.config), 'seed', 'faults', 'failFast'),
+  await using rerunner = new Rerunner({ directory, plan, signal, deadline: Infinity });
+  const config = without(parseSavedConfig(plan.summary.config), 'seed', 'faults', 'failFast');
+  const options: RetryOptions = {
+    rerunner,
     plan: plan.summary,
-    hasViolation: (outcome) => reproducesKinds(outcome, kinds),
-    signal,
-  });
-  let best: { readonly recording: FaultRecording; readonly shown: Shown } | undefined;
-  let lastFailure: string | undefined;
-  const shows = async (some: FaultRecording, what: string): Promise<boolean> => {
-    if (signal.aborted) return false;
-    const variant = { recording: some, overrides: {} };
-    const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, failFast });
-    lastFailure = failure ?? lastFailure;
-    const [first] = shown;
-    const outcome =
-      first === undefined
-        ? shortened(failure ?? 'not reproduced', 120)
-        : `reproduced: ${firstClauseOf(first)}`;
-    status.print(`${what}: ${outcome} (${plural(runs, 'run')})`);
-    if (first !== undefined) best = { recording: some, shown: first };
-    return first !== undefined;
+    hasViolation: (run) => reproducesKinds(outcomeOf(run), kinds),
   };
-  await neededFaults(all, shows);
-  if (best === undefined) {
-    print(`The violation did not reproduce in ${plural(trials.runs, 'run')}; allow more runs with --repeat`);
+  let hadError = false;
+  const attempt = async (schedule: Schedule, step: string): Promise<FailingVariant | undefined> => {
+    const variant = { schedule, config, recording: toRecording(schedule, all) };
+    const { failure, runs, misses } = await retry(variant, { tries, enough: 1, failFast }, options);
+    hadError ||= misses.some(({ outcome }) => outcome === 'error');
+    const outcome = failure ? `reproduced: ${firstClauseOf(failure.run.verdict)}` : describeMisses(misses);
+    status.print(`${step}: ${outcome} (${plural(runs, 'run')})`);
+    return failure;
+  };
+  const first = await attempt(whole, faultCountText(whole.injections));
+  if (first === undefined) {
+    print(
+      `The violation did not reproduce in ${plural(rerunner.finishedRuns, 'run')}; allow more runs with --repeat`,
+    );
     if (signal.aborted) return exitCodeOf('interrupted', interruption.by());
-    return lastFailure === undefined ? exitCodes.unknown : exitCodes.harnessFailure;
+    return hadError ? exitCodes.harnessFailure : exitCodes.unknown;
   }
-  const { shown } = best;
-  const { history, plan: shownPlan } = await readSavedRun(shown.directory);
-  const left = recordedInjections(best.recording);
+  const smallest = await removeFaults(first, { attempt, isExact: false, hasBudget: () => !signal.aborted });
+  // The rerun of a simulated store writes no reports.
+  if (!hasReport(smallest.directory))
+    await writeReports(smallest.run, openRunDirectory(smallest.directory), status.print);
+  printResult(smallest, count, await prepareRepeat(smallest, directory));
+  return exitCodes.violation;
+}
+
+/** `count` is the original number of faults, in words. `command` repeats the result. */
+function printResult(
+  { schedule, run, directory }: FailingVariant,
+  count: string,
+  command: readonly string[],
+): void {
+  const left = schedule.injections;
   const share = countFaults(left) === 0 ? faultCountText(left) : `${countFaults(left)} of ${count}`;
-  // In the simulator, a different command line produces a different run, so suggest a replay.
-  const command = traitsOf(plan.summary.environment).isDeterministic
-    ? ['replay', shown.directory]
-    : [
-        ...(await trials.commandOf({ recording: best.recording, overrides: {} }, '.')),
-        '--seed',
-        String(shown.seed),
-      ];
   print(
     [
       left.length === 0
         ? 'The violation reproduced without faults'
         : `The violation reproduced with ${share}:`,
-      ...shadedSpans(history, shownPlan.faults).map((span) => `  ${spanText(span)}`),
-      shown.sentence,
-      `Report:  ${reportLink(shown.directory, hasReport(shown.directory))}`,
+      ...shadedSpans(run.history, run.plan.faults).map((span) => `  ${spanText(span)}`),
+      run.verdict.sentence,
+      `Report:  ${reportLink(directory, hasReport(directory))}`,
       `Repeat:  ${shellWords(['faultline', ...command])}`,
     ].join('\n'),
   );
-  return exitCodes.violation;
 }
 
 /**

@@ -1,4 +1,4 @@
-// Scripts that replace the workload of a deterministic run with the few operations of its violation.
+// Scripts that replace the workload of a run with the few operations of its violation.
 
 import { isWrite } from '../../../checkers/consistency/lasting-loss.ts';
 import { isOnlyMissing } from '../../../checkers/consistency/missing-data.ts';
@@ -6,6 +6,7 @@ import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
 import { isLoss } from '../../../checkers/known-violations.ts';
 import { proofIds } from '../../../reports/model/mentioned-operations.ts';
 import { writersOf } from '../../../reports/model/open-writers.ts';
@@ -20,10 +21,10 @@ import {
 } from '../../plan/faults/fault-recording.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { recordedCalls } from '../fuzz/register/shrink/recorded-scenario.ts';
-import { asWrite, endTimes } from './inexact/loose-script.ts';
+import { endOf } from './schedule.ts';
 
-type Run = Pick<TestRun, 'plan' | 'history'>;
-type TimedOperation = RecordedOperation & { readonly tookMs: number };
+export type Run = Pick<TestRun, 'plan' | 'history'>;
+export type TimedOperation = RecordedOperation & { readonly tookMs: number };
 type ShortenedPauses = 'all' | 'after the faults' | 'none';
 
 /** Longer pauses would dwarf the faults in a diagram. */
@@ -31,7 +32,7 @@ const maxPauseMs = 300;
 const witnessDelayMs = 100;
 
 /**
- * The smallest first. A fault makes the same random choices only at its original time, and a store may need the pauses for its
+ * The scripts for an exact run, the smallest first. A fault makes the same random choices only at its original time, and a store may need the pauses for its
  * elections, or the other operations on the key for its state.
  */
 export function scriptsOf(run: Run, found: Counterexample): readonly FaultRecording[] {
@@ -39,12 +40,7 @@ export function scriptsOf(run: Run, found: Counterexample): readonly FaultRecord
   const { history } = run;
   const onKey = history.operations().filter(({ id }) => history.key(id) === found.key);
   const ids = provingIds(history, found, onKey);
-  const proof = ids.map((id) => {
-    const operation = operationAt(run, id);
-    const isSetup = id < found.culprit && history.type(Math.max(id, history.partner(id))) === 'ok';
-    return isSetup && found.shape !== 'double-cas' ? { ...operation, ...asWrite(operation) } : operation;
-  });
-  const operations = withWitness(run, found, proof, ids);
+  const operations = withWitness(run, found, toOperations(run, found, ids), ids);
   const earlier = onKey.map(({ id }) => id).filter((id) => id < found.culprit);
   const wholeKey = sorted([...earlier, ...ids, ...(found.context ?? [])]).map((id) => operationAt(run, id));
   return [
@@ -53,6 +49,28 @@ export function scriptsOf(run: Run, found: Counterexample): readonly FaultRecord
     recordingOf(run, operations, 'none'),
     recordingOf(run, wholeKey, 'none'),
   ];
+}
+
+/** The operations with these IDs, as a script calls them. */
+export function toOperations(
+  run: Run,
+  found: Counterexample,
+  ids: readonly number[],
+): readonly TimedOperation[] {
+  const { history } = run;
+  return sorted(ids).map((id) => {
+    const operation = operationAt(run, id);
+    const isSetup = id < found.culprit && history.type(Math.max(id, history.partner(id))) === 'ok';
+    return isSetup && found.shape !== 'double-cas' ? asWrite(operation) : operation;
+  });
+}
+
+/** A cas depends on the preceding operation, which the script omits, so turn it into a write. */
+function asWrite(operation: TimedOperation): TimedOperation {
+  const { f, value } = operation;
+  return f === 'cas' && Array.isArray(value)
+    ? { ...operation, f: 'write', value: value[1] as Json }
+    : operation;
 }
 
 /**
@@ -68,7 +86,7 @@ function withWitness(
   const writeThen = (read: TimedOperation): readonly TimedOperation[] => {
     const other = otherWrite(run, found, ids);
     if (other === undefined) return [read];
-    const write = { ...other, ...asWrite(other), thread: read.thread, atMs: read.atMs };
+    const write = { ...asWrite(other), thread: read.thread, atMs: read.atMs };
     return [write, { ...read, atMs: endOf([write]) + witnessDelayMs }];
   };
   const atMs = endOf(proof) + witnessDelayMs;
@@ -99,12 +117,8 @@ function finalIndexOf(history: History): number {
   return phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
 }
 
-function endOf(calls: readonly RecordedCall[]): number {
-  return calls.reduce((ms, { atMs, tookMs }) => Math.max(ms, atMs + tookMs), 0);
-}
-
 /** Other checkers rely on their workload to set up accounts, drain queues or wait for replicas, and would blame the store if it did not. */
-function acceptsAnyCalls({ checker: spec }: PlanSummary): boolean {
+export function acceptsAnyCalls({ checker: spec }: PlanSummary): boolean {
   if (spec?.checker === 'set' || spec?.checker === 'counter') return (spec.allow ?? []).length === 0;
   return spec?.checker === 'linearizable' || spec?.checker === 'ids';
 }
@@ -151,9 +165,8 @@ function operationAt({ plan, history }: Run, id: number): TimedOperation {
 }
 
 /** The faults with their heals, and the phase marks, by which a checker knows a final read. */
-function nemesisCalls({ plan: { concurrency }, history }: Run): readonly RecordedCall[] {
-  const indexes = Array.from({ length: history.length }, (_, index) => index);
-  const ends = endTimes(history, new Set(indexes.filter((index) => history.isNemesis(index))));
+export function nemesisCalls({ plan: { concurrency }, history }: Run): readonly RecordedCall[] {
+  const ends = nemesisEndTimes(history);
   const faults = recordedCalls(history, { concurrency, only: new Set() }).map(
     ({ thread: _thread, ...call }) => ({
       ...call,
@@ -164,6 +177,16 @@ function nemesisCalls({ plan: { concurrency }, history }: Run): readonly Recorde
     .filter(({ name }) => name === 'main' || name === 'final')
     .map(({ name, time }) => ({ atMs: Math.floor(time / nanosPerMs), tookMs: 0, f: 'phase', value: name }));
   return [...marks, ...faults].sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Maps invocation time to completion time, both rounded as in a recording. */
+function nemesisEndTimes(history: History): ReadonlyMap<number, number> {
+  const recordedMs = (index: number): number => Math.round(history.time(index) / 1e3) / 1e3;
+  const ends = new Map<number, number>();
+  for (let index = 0; index < history.length; index++)
+    if (history.isNemesis(index) && history.partner(index) > index)
+      ends.set(recordedMs(index), recordedMs(history.partner(index)));
+  return ends;
 }
 
 function recordingOf(

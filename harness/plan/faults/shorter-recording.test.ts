@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { FaultRecording } from './fault-recording.ts';
 import { aimedAtRoles } from './fault-roles.ts';
-import { recordedUntil, withoutIdleTime, withShorterFaults } from './shorter-recording.ts';
+import { recordedUntil, withoutIdleTime } from './shorter-recording.ts';
 
 const call = (atMs: number, f: string, value?: FaultRecording['calls'][number]['value']) => ({
   atMs,
@@ -32,14 +32,6 @@ it('shortens the gaps between faults, but not the faults', () => {
   expect(times(withoutIdleTime(recording))).toEqual([1000, 3000, 4010, 6010, 8020]);
   const endless = { ...recording, calls: recording.calls.slice(0, 1), lengthMs: 9000 };
   expect(times(withoutIdleTime(endless))).toEqual([1000, 6000]);
-});
-
-it('heals each fault earlier', () => {
-  const shorter = withShorterFaults(
-    { ...recording, calls: recording.calls.slice(0, 2), lengthMs: 7000 },
-    0.5,
-  );
-  expect(times(shorter)).toEqual([4000, 5005, 6005]);
 });
 
 it('names nodes by their role where the leader is known', () => {

@@ -1,6 +1,6 @@
-// Compresses a fault recording, by removing idle time or by shortening each fault.
+// Compresses a fault recording, by ending it early or by removing idle time.
 
-import type { FaultRecording, RecordedCall } from './fault-recording.ts';
+import type { FaultRecording } from './fault-recording.ts';
 import { recordedInjections, withInjections } from './fault-recording.ts';
 
 /** Between two faults, and before the first one. */
@@ -28,20 +28,4 @@ export function withoutIdleTime(recording: FaultRecording): FaultRecording {
   });
   const rest = Math.min(Math.max(0, recording.lengthMs - ended), open === 0 ? restMs : Infinity);
   return { ...recording, calls, lengthMs: ended - shift + rest };
-}
-
-/** Each fault is healed after this share of its time. */
-export function withShorterFaults(recording: FaultRecording, share: number): FaultRecording {
-  const moved = recordedInjections(recording).map(([first, ...heals]): readonly RecordedCall[] => {
-    if (first === undefined) return [];
-    const since = first.atMs + first.tookMs;
-    return [first, ...heals.map((call) => ({ ...call, atMs: since + (call.atMs - since) * share }))];
-  });
-  const last = recording.calls.at(-1);
-  const shorter = withInjections(recording, moved);
-  const ended = last === undefined ? 0 : last.atMs + last.tookMs;
-  const endedNow = Math.max(0, ...shorter.calls.map(({ atMs, tookMs }) => atMs + tookMs));
-  const isHealed = recordedInjections(recording).every((calls) => calls.length > 1);
-  const rest = recording.lengthMs - ended;
-  return { ...shorter, lengthMs: endedNow + (isHealed ? rest : rest * share) };
 }

@@ -1,9 +1,9 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import type { Counterexample } from '../../../../checkers/counterexample.ts';
 import { History, type NewOp } from '../../../../checkers/history/history.ts';
 import { runOf } from '../../../../reports/testdata/synthetic-run.ts';
 import { faultBands } from '../../../nemesis/registry.ts';
-import { scriptOfRun } from './loose-script.ts';
+import { writeLooseScript } from './loose-script.ts';
 
 const ms = 1_000_000;
 const evidence = { targets: ['n1'] };
@@ -20,31 +20,33 @@ const ops: readonly NewOp[] = [
   { process: 0, time: 3510 * ms, type: 'ok', f: 'read', key: 'k', value: 1 },
 ];
 
-function script(isRepeated: boolean) {
+function script() {
   const history = History.of(ops);
   const operations = history.operations();
-  const run = runOf(history, { plan: { faults: faultBands(['kill']) } });
+  const checker = { checker: 'linearizable', model: 'cas-register' } as const;
+  const run = runOf(history, { plan: { faults: faultBands(['kill']), checker } });
   const found = { key: 'k', operations, culprit: operations[1]?.id, from: 0, to: 3510 * ms };
-  return scriptOfRun(run, found as unknown as Counterexample, isRepeated);
+  const recording = writeLooseScript(run, found as unknown as Counterexample);
+  assert(recording);
+  return recording;
 }
 
 it('heals a fault only after the operations that completed before the original heal', () => {
-  const { calls, operations = [] } = script(false);
+  const { calls, operations = [] } = script();
   expect(calls.map(({ f, atMs }) => [f, atMs])).toEqual([
     ['kill', 500],
     ['start', 1850],
-    ['start', 3250],
+    ['start', 5250],
   ]);
   // At the end, each node shows whether the newer value is still there.
-  expect(new Set(operations.slice(2).map(({ f, thread }) => `${f} ${thread}`)).size).toBe(5);
-  expect(operations.slice(0, 2).map(({ f, atMs }) => [f, atMs])).toEqual([
-    ['write', 1600],
-    ['read', 3100],
-  ]);
+  expect(
+    new Set(operations.filter(({ atMs }) => atMs > 5250).map(({ f, thread }) => `${f} ${thread}`)).size,
+  ).toBe(5);
+  expect(operations[0]).toMatchObject({ f: 'write', atMs: 1600 });
 });
 
 it('repeats the last read from the heal onward, since recovery time varies', () => {
-  const times = script(true).operations?.flatMap(({ f, atMs }) => (f === 'read' ? [atMs] : [])) ?? [];
+  const times = script().operations?.flatMap(({ f, atMs }) => (f === 'read' ? [atMs] : [])) ?? [];
   expect(times.slice(0, 2)).toEqual([1850, 1900]);
   expect(times).toContain(4900);
 });

@@ -1,0 +1,210 @@
+// `faultline why` for a run that does not repeat exactly: finds a schedule that fails again, minimizes it with several tries for each
+// change, and counts how often the result fails.
+
+import assert from 'node:assert';
+import { plural } from '../../../../checkers/plural.ts';
+import { traitsOf } from '../../../core/environment-traits.ts';
+import { clientNodes } from '../../../core/roles.ts';
+import type { PlanSummary } from '../../../facts/plan-summary.ts';
+import type { SavedConfig } from '../../../plan/config/saved-config.ts';
+import type { FaultRecording } from '../../../plan/faults/fault-recording.ts';
+import { withoutIdleTime } from '../../../plan/faults/shorter-recording.ts';
+import type { TestRun } from '../../../run-directory/finished-run.ts';
+import { isWrongResult } from '../../runner/attempt.ts';
+import { type FocusedRun, mainViolation, signaturesIn } from '../../runner/main-violation.ts';
+import { faultCountText } from '../fault-count.ts';
+import { type FaultFreeReruns, faultNeedText, withRerun } from '../fault-need.ts';
+import {
+  faultsOfViolation,
+  findingOfRun,
+  hasViolationOf,
+  spanOfViolation,
+  violationSentence,
+} from '../finding-of-run.ts';
+import { likelySchedules, minimizeRun, type Stage } from '../minimize-run.ts';
+import { sizeOf } from '../run-size.ts';
+import { type Answer, saveAnswer } from '../save-cause.ts';
+import { type Schedule, toRecording, toSchedule } from '../schedule.ts';
+import { writeLooseScript } from './loose-script.ts';
+import {
+  defaultTries,
+  describeMisses,
+  type FailingVariant,
+  type RetryOptions,
+  type Rounds,
+  retry,
+  type Tried,
+  type Variant,
+} from './retry.ts';
+
+/** Tries before concluding that a violation does not reproduce, and seeds for a simulated script, since some elect the wrong leader. */
+const extendedTries = 12;
+
+/** If scripted operations reproduce the violation less often than this in real time, keep the workload instead. */
+const minScriptShare = 0.8;
+
+export interface InexactOptions extends Pick<RetryOptions, 'rerunner'> {
+  /** The test without its faults and seed. */
+  readonly config: SavedConfig;
+  /** How many times to rerun the result in real time. */
+  readonly repeat: number;
+  readonly signal: AbortSignal;
+  readonly onStep: (text: string) => void;
+}
+
+export interface InexactAnswer extends Answer {
+  readonly smallest: FailingVariant;
+  /** False if the search ended before it could count how often the result fails. */
+  readonly isConfirmed: boolean;
+}
+
+interface Reproduction extends FailingVariant {
+  /** How often it failed, if that has been counted. */
+  readonly count?: Pick<Tried, 'runs' | 'times'>;
+}
+
+/** Resolves to undefined if the violation does not reproduce. */
+export async function explainInexactRun(
+  original: FocusedRun,
+  options: InexactOptions,
+): Promise<InexactAnswer | undefined> {
+  const attempts = new Attempts(original, options);
+  const first = await attempts.reproduce();
+  if (first === undefined) return undefined;
+  options.onStep(`so far: ${violationSentence(attempts.focus(first.run), false)}`);
+  const minimized = first.schedule.script
+    ? { smallest: first, hasTriedEachFault: false }
+    : await minimizeRun(first, {
+        attempt: (schedule, step, _best, stage) => attempts.attempt(schedule, step, stage),
+        isExact: false,
+        hasBudget: () => !options.signal.aborted,
+        scriptsOf: ({ run }) => attempts.writeScripts(run),
+      });
+  assert(minimized.smallest, 'without a maximum size, every failing run may be the result');
+  const smallest = await attempts.confirm(minimized.smallest);
+  const { directory, count } = smallest;
+  const run = attempts.focus(smallest.run);
+  const steps = violationSentence(run, true);
+  const sentence = count?.runs ? `${steps} (in ${count.times} of ${plural(count.runs, 'run')})` : steps;
+  const violation = mainViolation(run);
+  const hasTriedEachFault = minimized.hasTriedEachFault && !attempts.wasCutShort;
+  const faultNeed = violation && faultNeedText(run, violation, attempts.faultFree, hasTriedEachFault);
+  const answer = { directory, run, violation, sentence, faultNeed };
+  // The finding has the workload, so that it also fails in other versions of the store, and all its clients: a few clients might
+  // only reach nodes that reject them, and the finding could never be valid.
+  await saveAnswer(answer, findingOfRun(run, attempts.recordFaults(smallest.schedule), options.config, true));
+  return { ...answer, smallest, isConfirmed: count?.runs !== 0 };
+}
+
+/** Tries schedules for the search, and remembers what the reruns have shown. */
+class Attempts {
+  faultFree: FaultFreeReruns = { runs: 0 };
+  /** Whether the search ended during a try with other faults. */
+  wasCutShort = false;
+  #tries = defaultTries;
+  readonly #original: FocusedRun;
+  readonly #options: InexactOptions;
+  readonly #faults: FaultRecording;
+  /** Of several violations, any may come first in a rerun. */
+  readonly #mayFailFast: boolean;
+  /** A simulated run replays, so one failure is proof enough. */
+  readonly #isSimulated: boolean;
+
+  constructor(original: FocusedRun, options: InexactOptions) {
+    this.#original = original;
+    this.#options = options;
+    this.#faults = faultsOfViolation(original);
+    this.#mayFailFast = signaturesIn(original).length <= 1;
+    this.#isSimulated = traitsOf(original.plan.environment).isDeterministic;
+  }
+
+  /** Finds the run from which the search starts. */
+  async reproduce(): Promise<Reproduction | undefined> {
+    const whole = toSchedule(this.#faults);
+    for (const schedule of [...likelySchedules(whole, spanOfViolation(this.#original)), whole]) {
+      const failure = await this.attempt(schedule, faultCountText(schedule.injections));
+      if (failure !== undefined) return failure;
+    }
+    // Some violations need the operations of the original run, and others just need more tries.
+    for (const script of this.writeScripts(this.#original)) {
+      const failure = await this.attempt({ ...whole, script }, 'the operations of the original run');
+      if (failure !== undefined) return failure;
+    }
+    this.#tries = extendedTries;
+    return this.attempt(whole, 'all faults again');
+  }
+
+  async attempt(schedule: Schedule, step: string, stage?: Stage): Promise<Reproduction | undefined> {
+    const { onStep, signal } = this.#options;
+    const isScript = schedule.script !== undefined;
+    if (isScript && !this.#isSimulated) return this.#attemptScript(schedule, step);
+    const rounds = isScript ? { tries: extendedTries } : { tries: this.#tries, failFast: this.#mayFailFast };
+    const { failure, runs, misses } = await this.#retry(schedule, { ...rounds, enough: 1 });
+    if (runs > 0)
+      onStep(`${step}: ${failure ? 'reproduced' : describeMisses(misses)} (${plural(runs, 'run')})`);
+    if (failure !== undefined) return { ...failure, fromMs: spanOfViolation(this.#original).fromMs };
+    if (stage === 'faults' && signal.aborted) this.wasCutShort = true;
+    if (schedule.injections.length === 0)
+      for (const miss of misses)
+        this.faultFree = withRerun(this.faultFree, miss, mainViolation(this.#original) ?? {});
+    return undefined;
+  }
+
+  /** Counts how often the result fails. */
+  async confirm(result: Reproduction): Promise<Reproduction> {
+    if (this.#isSimulated || result.count !== undefined) return result;
+    // If the run stopped at its violation, a rerun that went on would be the larger one.
+    const failFast = this.#mayFailFast && this.#original.verdict.partial;
+    const count = await this.#retry(result.schedule, { tries: this.#options.repeat, failFast });
+    return { ...(count.failure ?? result), count };
+  }
+
+  /** Has at most one script, which has fewer operations than the original run. */
+  writeScripts(run: TestRun): readonly FaultRecording[] {
+    const found = mainViolation(this.focus(run))?.counterexample;
+    const script = found && writeLooseScript(run, found);
+    const maxOperations = sizeOf(this.#original.history).operations;
+    return script?.operations && script.operations.length < maxOperations ? [script] : [];
+  }
+
+  /** A rerun may lead with another kind of wrong result. */
+  focus(run: TestRun): FocusedRun {
+    const wanted = mainViolation(this.#original);
+    return { ...run, focus: this.#original.focus ?? (wanted && isWrongResult(wanted) ? wanted : undefined) };
+  }
+
+  recordFaults(schedule: Schedule): FaultRecording {
+    return withoutIdleTime(toRecording(schedule, this.#faults));
+  }
+
+  async #attemptScript(schedule: Schedule, step: string): Promise<Reproduction | undefined> {
+    const { repeat, onStep } = this.#options;
+    const count = await this.#retry(schedule, {
+      tries: repeat,
+      maxMisses: Math.round(repeat * (1 - minScriptShare)),
+    });
+    const { failure, runs, times } = count;
+    if (runs > 0) onStep(`${step}: reproduced in ${times} of ${plural(runs, 'run')}`);
+    return failure && times >= minScriptShare * runs ? { ...failure, count } : undefined;
+  }
+
+  #retry(schedule: Schedule, rounds: Rounds): Promise<Tried> {
+    const { config, rerunner } = this.#options;
+    const { plan } = this.#original;
+    const variant: Variant = {
+      schedule,
+      config: schedule.hasFewerClients ? withFewerClients(config, plan) : config,
+      recording: schedule.script ?? this.recordFaults(schedule),
+    };
+    return retry(variant, rounds, {
+      rerunner,
+      plan,
+      hasViolation: (run) => hasViolationOf(this.#original, run),
+    });
+  }
+}
+
+function withFewerClients(config: SavedConfig, plan: PlanSummary): SavedConfig {
+  const rate = Math.min(plan.rate, Math.max(10, Math.round(plan.rate / 4)));
+  return { ...config, ...(plan.concurrency > clientNodes(plan).length && { concurrency: '1n' }), rate };
+}
