@@ -38,8 +38,7 @@ export interface RerunnerOptions {
 interface RunOptions {
   /** Keeps the directory even if the run has no violation. */
   readonly isKept?: boolean;
-  /** For `--faults`. */
-  readonly recording?: FaultRecording | undefined;
+  readonly script?: FaultRecording | undefined;
   /** Cancels only this run. */
   readonly cancel?: AbortSignal;
 }
@@ -58,6 +57,7 @@ export class Rerunner implements AsyncDisposable {
   /** The cost in trials and the duration of a recent run. */
   #recent = { trials: 1, ms: 0 };
   #active = 0;
+  #variants = 0;
 
   constructor(options: RerunnerOptions) {
     this.#options = options;
@@ -79,15 +79,15 @@ export class Rerunner implements AsyncDisposable {
     return Math.min(byCpu, (deadline - performance.now()) / this.#recent.ms - reserved);
   }
 
-  async run(config: SavedConfig, { isKept = false, recording, cancel }: RunOptions = {}): Promise<Rerun> {
+  async run(config: SavedConfig, { isKept = false, script, cancel }: RunOptions = {}): Promise<Rerun> {
     const signal = cancel ? AbortSignal.any([this.#options.signal, cancel]) : this.#options.signal;
     if (signal.aborted) return { outcome: 'canceled' };
     const name = `run-${++this.runs}`;
     const [cost, began, runs] = [costMs(), performance.now(), this.runs];
     const others = this.#active++;
     try {
-      const rerun = await (recording
-        ? this.#executeRecording(config, name, recording, signal)
+      const rerun = await (script
+        ? this.#executeScript(config, name, script, signal)
         : this.#execute(config, name, signal));
       if (rerun.outcome === 'no violation' && !isKept) await this.#remove(name);
       if (rerun.outcome !== 'violation' && signal.aborted) return { outcome: 'canceled' };
@@ -101,6 +101,11 @@ export class Rerunner implements AsyncDisposable {
         this.#recent = { trials: used / this.#trialCost, ms: performance.now() - began };
       }
     }
+  }
+
+  /** Resolves to a file for `--faults`, which several runs can share. */
+  saveVariant(recording: FaultRecording): Promise<string> {
+    return saveRecording(join(this.#options.directory, `variant-${++this.#variants}`), recording);
   }
 
   /** Deletes a run that is no longer needed. */
@@ -125,18 +130,16 @@ export class Rerunner implements AsyncDisposable {
     return rm(join(this.#options.directory, name), { recursive: true, force: true });
   }
 
-  async #executeRecording(
+  async #executeScript(
     config: SavedConfig,
     name: string,
-    recording: FaultRecording,
+    script: FaultRecording,
     signal: AbortSignal,
   ): Promise<Rerun> {
-    const { directory, plan } = this.#options;
-    const faults = await saveRecording(join(directory, name), recording);
+    const faults = await saveRecording(join(this.#options.directory, name), script);
     const rerun = await this.#execute({ ...config, faults }, name, signal);
     // With its own copy, the run still replays after it has been moved.
-    if (rerun.outcome === 'violation' && traitsOf(plan.environment.name).isDeterministic)
-      await copyFile(faults, join(rerun.directory, replayedFaultsFile));
+    if (rerun.outcome === 'violation') await copyFile(faults, join(rerun.directory, replayedFaultsFile));
     return rerun;
   }
 
@@ -153,7 +156,9 @@ export class Rerunner implements AsyncDisposable {
       const { conclusion, sentence, folder } = await this.#runner.run(test, out, signal);
       if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
       if (conclusion !== 'violation' || folder === undefined) return { outcome: 'no violation' };
-      return readRerun(join(out, folder), signal);
+      // An interrupted run does not replay. In real time no run does, so its violation still counts.
+      if (signal.aborted && traitsOf(environment.name).isDeterministic) return { outcome: 'canceled' };
+      return readRerun(join(out, folder));
     }
     // Without a worker process or reports, a run costs little more than a fuzz trial.
     let lastLine = 'the simulator recorded nothing';
@@ -169,7 +174,8 @@ export class Rerunner implements AsyncDisposable {
       });
       if (folder === undefined) return { outcome: 'error', reason: lastLine };
       if (exitCode === exitCodes.valid) return { outcome: 'no violation', directory: folder };
-      return await readRerun(join(out, relative(out, folder)), signal);
+      if (signal.aborted) return { outcome: 'canceled' };
+      return await readRerun(join(out, relative(out, folder)));
     } catch (error) {
       if (error instanceof EnvironmentError) return { outcome: 'error', reason: error.message };
       throw error;
@@ -177,9 +183,7 @@ export class Rerunner implements AsyncDisposable {
   }
 }
 
-async function readRerun(directory: string, signal: AbortSignal): Promise<Rerun> {
-  // An interrupted run does not replay.
-  if (signal.aborted) return { outcome: 'canceled' };
+async function readRerun(directory: string): Promise<Rerun> {
   const run = await readCheckedRun(directory, { isOwnRun: true });
   const { conclusion, sentence } = run.verdict;
   if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };

@@ -67,7 +67,7 @@ it('reruns with other seeds fail fast only if the run has no other violation', a
     await explainInexactRun(
       { ...run, plan: { ...run.plan, checker } },
       {
-        rerunner: { run: tried },
+        rerunner: { run: tried, saveVariant: async () => 'faults.json' },
         config: { workload: 'register' },
         repeat: 1,
         signal: new AbortController().signal,

@@ -36,9 +36,10 @@ import { removeFaults } from './minimize-run.ts';
 import { Rerunner } from './rerunner.ts';
 import { type Schedule, toRecording, toSchedule } from './schedule.ts';
 
-export async function shrinkTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
+export async function shrinkTest(args: TestArguments, planned: PlannedTest): Promise<number> {
+  const { plan } = planned;
   const tries = integerInRange('repeat', args.repeat ?? defaultTries, 1, 1000);
-  const all = recording as FaultRecording;
+  const all = planned.recording as FaultRecording;
   const directory = await createSeriesDirectory(args.out, 'thin', new Date());
   const status = new StatusLine();
   const whole = toSchedule(all);
@@ -58,7 +59,12 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   };
   let hadError = false;
   const attempt = async (schedule: Schedule, step: string): Promise<FailingVariant | undefined> => {
-    const variant = { schedule, config, recording: toRecording(schedule, all) };
+    const recording = toRecording(schedule, all);
+    const variant = {
+      schedule,
+      recording,
+      config: { ...config, faults: await rerunner.saveVariant(recording) },
+    };
     const { failure, runs, misses } = await retry(variant, { tries, enough: 1, failFast }, options);
     hadError ||= misses.some(({ outcome }) => outcome === 'error');
     const outcome = failure ? `reproduced: ${firstClauseOf(failure.run.verdict)}` : describeMisses(misses);

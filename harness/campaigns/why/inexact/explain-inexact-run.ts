@@ -22,6 +22,7 @@ import {
   violationSentence,
 } from '../finding-of-run.ts';
 import { likelySchedules, minimizeRun, type Stage } from '../minimize-run.ts';
+import type { Rerunner } from '../rerunner.ts';
 import { sizeOf } from '../run-size.ts';
 import { type Answer, saveAnswer } from '../save-cause.ts';
 import { type Schedule, toRecording, toSchedule } from '../schedule.ts';
@@ -30,7 +31,6 @@ import {
   defaultTries,
   describeMisses,
   type FailingVariant,
-  type RetryOptions,
   type Rounds,
   retry,
   type Tried,
@@ -43,10 +43,11 @@ const extendedTries = 12;
 /** If scripted operations reproduce the violation less often than this in real time, keep the workload instead. */
 const minScriptShare = 0.8;
 
-export interface InexactOptions extends Pick<RetryOptions, 'rerunner'> {
+export interface InexactOptions {
+  readonly rerunner: Pick<Rerunner, 'run' | 'saveVariant'>;
   /** The test without its faults and seed. */
   readonly config: SavedConfig;
-  /** How many times to rerun the result in real time. */
+  /** How many times to rerun the result. */
   readonly repeat: number;
   readonly signal: AbortSignal;
   readonly onStep: (text: string) => void;
@@ -107,7 +108,6 @@ class Attempts {
   readonly #faults: FaultRecording;
   /** Of several violations, any may come first in a rerun. */
   readonly #mayFailFast: boolean;
-  /** A simulated run replays, so one failure is proof enough. */
   readonly #isSimulated: boolean;
 
   constructor(original: FocusedRun, options: InexactOptions) {
@@ -137,9 +137,10 @@ class Attempts {
   async attempt(schedule: Schedule, step: string, stage?: Stage): Promise<Reproduction | undefined> {
     const { onStep, signal } = this.#options;
     const isScript = schedule.script !== undefined;
-    if (isScript && !this.#isSimulated) return this.#attemptScript(schedule, step);
+    const variant = await this.#saveVariant(schedule);
+    if (isScript && !this.#isSimulated) return this.#attemptScript(variant, step);
     const rounds = isScript ? { tries: extendedTries } : { tries: this.#tries, failFast: this.#mayFailFast };
-    const { failure, runs, misses } = await this.#retry(schedule, { ...rounds, enough: 1 });
+    const { failure, runs, misses } = await this.#retry(variant, { ...rounds, enough: 1 });
     if (runs > 0)
       onStep(`${step}: ${failure ? 'reproduced' : describeMisses(misses)} (${plural(runs, 'run')})`);
     if (failure !== undefined) return { ...failure, fromMs: spanOfViolation(this.#original).fromMs };
@@ -152,19 +153,27 @@ class Attempts {
 
   /** Counts how often the result fails. */
   async confirm(result: Reproduction): Promise<Reproduction> {
-    if (this.#isSimulated || result.count !== undefined) return result;
+    if (result.count !== undefined) return result;
+    const { repeat } = this.#options;
     // If the run stopped at its violation, a rerun that went on would be the larger one.
-    const failFast = this.#mayFailFast && this.#original.verdict.partial;
-    const count = await this.#retry(result.schedule, { tries: this.#options.repeat, failFast });
+    const endsEarly = this.#isSimulated || this.#original.verdict.partial;
+    const failFast = this.#mayFailFast && endsEarly && result.schedule.script === undefined;
+    // A simulated run repeats with its seed, so a few tries are enough.
+    const rounds = this.#isSimulated
+      ? { tries: Math.min(repeat, defaultTries), seed: result.run.plan.seed }
+      : { tries: repeat };
+    const count = await this.#retry(result, { ...rounds, failFast });
     return { ...(count.failure ?? result), count };
   }
 
-  /** Has at most one script, which has fewer operations than the original run. */
+  /** Only scripts with fewer operations than the original run. In real time, the last operation is always repeated. */
   writeScripts(run: TestRun): readonly FaultRecording[] {
     const found = mainViolation(this.focus(run))?.counterexample;
-    const script = found && writeLooseScript(run, found);
+    if (found === undefined) return [];
     const maxOperations = sizeOf(this.#original.history).operations;
-    return script?.operations && script.operations.length < maxOperations ? [script] : [];
+    return (this.#isSimulated ? [false, true] : [true])
+      .flatMap((isRepeated) => writeLooseScript(run, found, isRepeated) ?? [])
+      .filter(({ operations = [] }) => operations.length < maxOperations);
   }
 
   /** A rerun may lead with another kind of wrong result. */
@@ -177,9 +186,9 @@ class Attempts {
     return withoutIdleTime(toRecording(schedule, this.#faults));
   }
 
-  async #attemptScript(schedule: Schedule, step: string): Promise<Reproduction | undefined> {
+  async #attemptScript(variant: Variant, step: string): Promise<Reproduction | undefined> {
     const { repeat, onStep } = this.#options;
-    const count = await this.#retry(schedule, {
+    const count = await this.#retry(variant, {
       tries: repeat,
       maxMisses: Math.round(repeat * (1 - minScriptShare)),
     });
@@ -188,14 +197,16 @@ class Attempts {
     return failure && times >= minScriptShare * runs ? { ...failure, count } : undefined;
   }
 
-  #retry(schedule: Schedule, rounds: Rounds): Promise<Tried> {
+  async #saveVariant(schedule: Schedule): Promise<Variant> {
     const { config, rerunner } = this.#options;
+    const recording = schedule.script ?? this.recordFaults(schedule);
+    const test = schedule.hasFewerClients ? withFewerClients(config, this.#original.plan) : config;
+    return { schedule, recording, config: { ...test, faults: await rerunner.saveVariant(recording) } };
+  }
+
+  #retry(variant: Variant, rounds: Rounds): Promise<Tried> {
+    const { rerunner } = this.#options;
     const { plan } = this.#original;
-    const variant: Variant = {
-      schedule,
-      config: schedule.hasFewerClients ? withFewerClients(config, plan) : config,
-      recording: schedule.script ?? this.recordFaults(schedule),
-    };
     return retry(variant, rounds, {
       rerunner,
       plan,

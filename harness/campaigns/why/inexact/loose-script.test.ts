@@ -20,33 +20,34 @@ const ops: readonly NewOp[] = [
   { process: 0, time: 3510 * ms, type: 'ok', f: 'read', key: 'k', value: 1 },
 ];
 
-function script() {
+function script(isRepeated: boolean) {
   const history = History.of(ops);
   const operations = history.operations();
   const checker = { checker: 'linearizable', model: 'cas-register' } as const;
   const run = runOf(history, { plan: { faults: faultBands(['kill']), checker } });
   const found = { key: 'k', operations, culprit: operations[1]?.id, from: 0, to: 3510 * ms };
-  const recording = writeLooseScript(run, found as unknown as Counterexample);
+  const recording = writeLooseScript(run, found as unknown as Counterexample, isRepeated);
   assert(recording);
   return recording;
 }
 
 it('heals a fault only after the operations that completed before the original heal', () => {
-  const { calls, operations = [] } = script();
+  const { calls, operations = [] } = script(false);
   expect(calls.map(({ f, atMs }) => [f, atMs])).toEqual([
     ['kill', 500],
     ['start', 1850],
-    ['start', 5250],
+    ['start', 3250],
   ]);
   // At the end, each node shows whether the newer value is still there.
-  expect(
-    new Set(operations.filter(({ atMs }) => atMs > 5250).map(({ f, thread }) => `${f} ${thread}`)).size,
-  ).toBe(5);
-  expect(operations[0]).toMatchObject({ f: 'write', atMs: 1600 });
+  expect(new Set(operations.slice(2).map(({ f, thread }) => `${f} ${thread}`)).size).toBe(5);
+  expect(operations.slice(0, 2).map(({ f, atMs }) => [f, atMs])).toEqual([
+    ['write', 1600],
+    ['read', 3100],
+  ]);
 });
 
 it('repeats the last read from the heal onward, since recovery time varies', () => {
-  const times = script().operations?.flatMap(({ f, atMs }) => (f === 'read' ? [atMs] : [])) ?? [];
+  const times = script(true).operations?.flatMap(({ f, atMs }) => (f === 'read' ? [atMs] : [])) ?? [];
   expect(times.slice(0, 2)).toEqual([1850, 1900]);
   expect(times).toContain(4900);
 });

@@ -27,8 +27,15 @@ const marginMs = 50;
 /** The minimum gap between a completion and the next invocation, so that a slower reply does not make the two concurrent. */
 const roomMs = 150;
 
-/** Scripts the violation's operations, the writes that they observed, and the faults up to that point. */
-export function writeLooseScript(run: Run, found: Counterexample): FaultRecording | undefined {
+/**
+ * Scripts the violation's operations, the writes that they observed, and the faults up to that point. With `isRepeated`, the last
+ * operation is repeated, because it rarely lands at the same moment again.
+ */
+export function writeLooseScript(
+  run: Run,
+  found: Counterexample,
+  isRepeated: boolean,
+): FaultRecording | undefined {
   const { plan, history } = run;
   const ids = [...found.operations.map(({ id }) => id), ...writersOf(found, history).keys()];
   const endMs = found.to / nanosPerMs;
@@ -53,7 +60,8 @@ export function writeLooseScript(run: Run, found: Counterexample): FaultRecordin
   // A read changes nothing, so it may also start earlier.
   const earlierMs = [...calls, ...operations].map(({ atMs }) => atMs);
   const fromMs = endsWithRead ? Math.max(0, last.atMs - timeoutMs, ...earlierMs) : last.atMs;
-  const healMs = Math.max(newTime(endMs), last.atMs + timeoutMs) + roomMs;
+  const ending = isRepeated ? repeatFrom(fromMs, last) : [last];
+  const healMs = Math.max(newTime(endMs), ...ending.map(({ atMs }) => atMs)) + roomMs;
   const heals = plan.faults.flatMap(({ from, to: [heal] }) =>
     heal !== undefined && calls.some(({ f }) => from.includes(callBegunBy(f) ?? f))
       ? [{ atMs: healMs, tookMs: 0, f: heal }]
@@ -65,7 +73,7 @@ export function writeLooseScript(run: Run, found: Counterexample): FaultRecordin
     calls: [...calls, ...heals],
     operations: [
       ...operations,
-      ...repeatFrom(fromMs, last),
+      ...ending,
       ...(endsWithRead ? readsAfter(healMs, last, plan.nodes.length) : []),
     ],
   };

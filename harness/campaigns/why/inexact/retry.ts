@@ -27,9 +27,9 @@ export interface RetryOptions {
 /** A schedule, as a test runs it. */
 export interface Variant {
   readonly schedule: Schedule;
-  /** The test without its faults and seed. */
-  readonly config: SavedConfig;
   readonly recording: FaultRecording;
+  /** The test without its seed. Its `faults` is a file with the recording, whose path is a part of a simulated run. */
+  readonly config: SavedConfig;
 }
 
 export interface FailingVariant extends Variant, Failure {
@@ -43,6 +43,8 @@ export interface Rounds {
   readonly enough?: number;
   /** Stop once more than this many runs fail to reproduce it. Default: run all tries. */
   readonly maxMisses?: number;
+  /** The seed for every try. If absent, each simulated try gets a different seed. */
+  readonly seed?: number;
   /** Stop each run at its first violation, if the workload supports online checking. */
   readonly failFast?: boolean;
 }
@@ -62,13 +64,15 @@ export async function retry(variant: Variant, rounds: Rounds, options: RetryOpti
   const canEndEarly = plan.checker !== undefined && makeLiveChecker(plan.checker) !== undefined;
   const config = { ...variant.config, ...(failFast && canEndEarly && { failFast }) };
   const suffices = new AbortController();
-  const runOptions = { recording: variant.recording, isKept: true, cancel: suffices.signal };
+  const runOptions = { isKept: true, cancel: suffices.signal };
   const misses: Rerun[] = [];
   let failure: FailingVariant | undefined;
   let [started, times] = [0, 0];
   const work = async (): Promise<void> => {
     while (started < tries) {
-      const rerun = await rerunner.run({ ...config, seed: seedOfRound(plan, started++, true) }, runOptions);
+      const seed = rounds.seed ?? seedOfRound(plan, started, true);
+      started++;
+      const rerun = await rerunner.run({ ...config, seed }, runOptions);
       if (rerun.outcome === 'canceled') return;
       if (rerun.outcome === 'violation' && hasViolation(rerun.run)) {
         const { directory, run } = rerun;
