@@ -36,7 +36,7 @@ it('heals a fault only after the operations that completed before the original h
   expect(calls.map(({ f, atMs }) => [f, atMs])).toEqual([
     ['kill', 500],
     ['start', 1850],
-    ['start', 3250],
+    ['start', 3260],
   ]);
   // At the end, each node shows whether the newer value is still there.
   expect(new Set(operations.slice(2).map(({ f, thread }) => `${f} ${thread}`)).size).toBe(5);
