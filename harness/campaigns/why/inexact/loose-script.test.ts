@@ -1,9 +1,9 @@
-import { expect, it } from 'vitest';
-import type { Counterexample } from '../../../checkers/counterexample.ts';
-import { History, type NewOp } from '../../../checkers/history/history.ts';
-import { runOf } from '../../../reports/testdata/synthetic-run.ts';
-import { faultBands } from '../../nemesis/registry.ts';
-import { scriptOfRun } from './script-of-run.ts';
+import { assert, expect, it } from 'vitest';
+import type { Counterexample } from '../../../../checkers/counterexample.ts';
+import { History, type NewOp } from '../../../../checkers/history/history.ts';
+import { runOf } from '../../../../reports/testdata/synthetic-run.ts';
+import { faultBands } from '../../../nemesis/registry.ts';
+import { writeLooseScript } from './loose-script.ts';
 
 const ms = 1_000_000;
 const evidence = { targets: ['n1'] };
@@ -23,9 +23,12 @@ const ops: readonly NewOp[] = [
 function script(isRepeated: boolean) {
   const history = History.of(ops);
   const operations = history.operations();
-  const run = runOf(history, { plan: { faults: faultBands(['kill']) } });
+  const checker = { checker: 'linearizable', model: 'cas-register' } as const;
+  const run = runOf(history, { plan: { faults: faultBands(['kill']), checker } });
   const found = { key: 'k', operations, culprit: operations[1]?.id, from: 0, to: 3510 * ms };
-  return scriptOfRun(run, found as unknown as Counterexample, isRepeated);
+  const recording = writeLooseScript(run, found as unknown as Counterexample, isRepeated);
+  assert(recording);
+  return recording;
 }
 
 it('heals a fault only after the operations that completed before the original heal', () => {
@@ -33,7 +36,7 @@ it('heals a fault only after the operations that completed before the original h
   expect(calls.map(({ f, atMs }) => [f, atMs])).toEqual([
     ['kill', 500],
     ['start', 1850],
-    ['start', 3250],
+    ['start', 3260],
   ]);
   // At the end, each node shows whether the newer value is still there.
   expect(new Set(operations.slice(2).map(({ f, thread }) => `${f} ${thread}`)).size).toBe(5);
