@@ -1,7 +1,10 @@
 // Runs the clients and the nemesis on a cluster that is up, from the warm-up to the final reads, and records their history.
 
+import { evidenceIn } from '../../checkers/faults/fault-record.ts';
+import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { HarnessMeasures } from '../api/run.ts';
 import { clockFromNow } from '../core/time/run-time.ts';
+import type { Nemesis } from '../nemesis/nemesis.ts';
 import { rareStep } from '../nemesis/storm/waits.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { NodeLifecycle } from './cluster/node-lifecycle.ts';
@@ -11,10 +14,11 @@ import type { Observers } from './observers/observers.ts';
 import { runPhases } from './phases/phases.ts';
 import { resumingLate } from './phases/wait-for-resume.ts';
 import { prepareClients } from './prepare-clients.ts';
-import { healFaults, prepareNemesis } from './prepare-nemesis.ts';
+import { prepareNemesis } from './prepare-nemesis.ts';
 import { prepareRecovery } from './recovery/prepare-recovery.ts';
 import { recordFollowers } from './recovery/record-followers.ts';
 import { runStreams } from './run-streams.ts';
+import type { RunState } from './state/run-state.ts';
 
 /** Every fault is healed before this returns or throws. */
 export async function operate(cluster: Cluster, observers: Observers): Promise<HarnessMeasures> {
@@ -22,12 +26,14 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
   using streams = runStreams(plan, time);
   const clock = clockFromNow(time);
   const clients = prepareClients(cluster, streams.operations);
+  // The laps are calls of the nemesis, so they are made before the lifecycle that they will consult.
   const recovery = prepareRecovery(cluster, clock, (node): boolean => lifecycle.isGone(node));
   const nemesis = prepareNemesis(cluster, streams.faults, observers.raft, recovery.laps);
   const { context } = nemesis;
   const { extraMs } = recovery.schedule;
   const lifecycle = new NodeLifecycle({ ...cluster, context, clock, extraMs }, nemesis.composed);
   const violations = watchViolations(cluster, observers);
+  // Each part supplies some members of `ScheduleOptions`. The nemesis's `faults` replace the plan's names for them.
   const generator =
     plan.script ??
     runPhases({
@@ -39,6 +45,8 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
       doubtedKey: state.failFast?.doubtedKey,
     });
 
+  // The schedule heals its own faults, unless the run ends early: by Ctrl-C, a violation or a failure. They are then healed at once,
+  // so that open calls can complete, and again at the end, in case one was still being injected.
   const heal = () => healFaults(lifecycle.nemesis, state);
   const healEarly = () => void heal();
   state.ending.addEventListener('abort', healEarly);
@@ -72,4 +80,14 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
     await observers.afterHeal();
     await lifecycle.finish(() => recordFollowers(cluster, observers, { clock, extraMs, lifecycle }));
   }
+}
+
+/** A heal that cannot be verified is a problem of the run. */
+async function healFaults(nemesis: Nemesis, state: RunState): Promise<void> {
+  const outcome = await nemesis.restore();
+  const heldIn = Object.values(outcome.evidence).flatMap((each) => rarePlacesIn(evidenceIn(each)));
+  if (heldIn.length > 0) state.seen.heldAtEnd = heldIn;
+  // The reason of an aborted run has been reported already.
+  if (outcome.status === 'failed' && !state.isAborted)
+    state.problem('heal', outcome.reason ?? 'a fault could not be verified as healed');
 }

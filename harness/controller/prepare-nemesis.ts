@@ -1,8 +1,6 @@
 // Makes the faults of a plan, and combines them into the run's nemesis.
 
-import { evidenceIn } from '../../checkers/faults/fault-record.ts';
 import { faultSpans } from '../../checkers/faults/fault-spans.ts';
-import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { defined } from '../core/defined.ts';
 import { simulatesInProcess } from '../core/environment-traits.ts';
@@ -31,7 +29,6 @@ import { trackReachedNodes } from '../nemesis/roles/reached-roles.ts';
 import { withoutCompleted } from '../nemesis/roles/role-context.ts';
 import { isKnownViolation, majorityCheck, majoritySignature } from '../verdict/signatures.ts';
 import type { ScheduleOptions } from './phases/schedule-options.ts';
-import type { RunState } from './state/run-state.ts';
 import type { RunningTest } from './state/running-test.ts';
 import type { TestPlan } from './state/test-plan.ts';
 
@@ -138,14 +135,4 @@ function viewRun({ plan, environment, state }: RunningTest, callTimeMs: () => nu
     isDiscarded: () =>
       state.ending.aborted && !state.isCutOff && !plan.keep && plan.summary.isAttached !== true,
   };
-}
-
-/** Undoes whatever the schedule has left, as after an interruption. A heal that cannot be verified is a problem of the run. */
-export async function healFaults(nemesis: Nemesis, state: RunState): Promise<void> {
-  const outcome = await nemesis.restore();
-  const heldIn = Object.values(outcome.evidence).flatMap((each) => rarePlacesIn(evidenceIn(each)));
-  if (heldIn.length > 0) state.seen.heldAtEnd = heldIn;
-  // The reason of an aborted run has been reported already.
-  if (outcome.status === 'failed' && !state.isAborted)
-    state.problem('heal', outcome.reason ?? 'a fault could not be verified as healed');
 }

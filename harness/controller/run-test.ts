@@ -4,12 +4,17 @@
 import type { HarnessMeasures } from '../api/run.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { makeRunDirectory, RunDirectory, type RunKeeper } from '../run-directory/run-directory.ts';
-import { refuseImpossibleFaults, startEnvironment, stopEnvironment } from './cluster/cluster.ts';
+import {
+  type Cluster,
+  refuseImpossibleFaults,
+  startEnvironment,
+  stopEnvironment,
+} from './cluster/cluster.ts';
 import { inspectSystem } from './cluster/inspect-system.ts';
 import { startCluster, syncFirstStart } from './cluster/start-cluster.ts';
 import { stopCluster } from './cluster/stop-cluster.ts';
 import { concludeRun } from './conclude-run.ts';
-import { createObservers } from './observers/observers.ts';
+import { createObservers, type Observers } from './observers/observers.ts';
 import { operate } from './operate.ts';
 import { startClients } from './prepare-clients.ts';
 import { withdrawClaim } from './released/withdraw-claims.ts';
@@ -82,9 +87,17 @@ async function recordRun(plan: TestPlan, state: RunState): Promise<HarnessMeasur
     state.failedStage ??= state.currentStage;
     throw error;
   } finally {
-    plan.system.closeConnections?.();
+    await tearDown(cluster, observers);
+  }
+}
+
+async function tearDown(cluster: Cluster, observers: Observers): Promise<void> {
+  try {
+    cluster.plan.system.closeConnections?.();
     await observers.afterStop();
-    await state.stage('environment down', () => stopEnvironment(cluster));
+  } finally {
+    // An adapter's function may have thrown, which must neither leave nodes behind nor hide what was observed.
+    await cluster.state.stage('environment down', () => stopEnvironment(cluster));
     await observers.finish();
   }
 }

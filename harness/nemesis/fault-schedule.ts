@@ -1,4 +1,7 @@
 // A fault's schedule, which alternates between injecting and healing it. Each fault has its own independent schedule.
+//
+// `scheduleFrom` is that loop. The functions after it adjust its timing to administrative calls: the requests to the store, such as a
+// membership change, that other faults make and that may run in the background.
 
 import { evidenceIn, parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import { callBegunBy } from '../../checkers/faults/fault-spans.ts';

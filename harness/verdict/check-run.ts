@@ -140,7 +140,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
         ? judgeActions(plan.checker, run, deadlineExcuse !== undefined, judge)
         : judge(each)),
     );
-  const ofRefusals = refusalChecker(plan, history, judgements[0]?.result);
+  const workloadResult = judgements[0]?.result;
+  const ofRefusals = refusalChecker(plan, history, workloadResult);
   const refusals = ofRefusals && withIgnoredStatusFirst(await check(ofRefusals), history);
   // The workload's own check has counted the operations, so a valid result adds nothing.
   if (plan.strictCas && refusals && refusals.validity !== 'valid')
@@ -160,7 +161,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   if (idleReads.judgement) judgements.push(idleReads.judgement);
   if (statusLines || memberComparisons(history).count > 0)
     judgements.push(selfCounted(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
-  const unexplained = judgements.slice(0, 1).find(({ result }) => !hasPlainCause(result, run))?.result;
+  const unexplained = workloadResult && !hasPlainCause(workloadResult, run) ? workloadResult : undefined;
   const raft = judgeRaft(checks.raftFindings, run, unexplained);
   if (raft.judgement) judgements.push(raft.judgement);
   if (assertions)

@@ -21,6 +21,8 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly corpus?: readonly number[];
   /** Interrupts the campaign when this seed starts. */
   readonly interruptAt?: number;
+  /** Trials start past the time limit until this seed has. */
+  readonly timeUpAt?: number;
   readonly first?: number;
   readonly opening?: readonly number[];
   /** These trials stop in doubt when they first run. */
@@ -36,6 +38,7 @@ async function campaign(
   {
     corpus = [],
     interruptAt,
+    timeUpAt,
     first,
     opening = [],
     doubtful = [],
@@ -90,6 +93,7 @@ async function campaign(
     {
       signal: interruption.signal,
       observe: () => ({ ...unobserved, onChecked: ({ seed }) => void checked.push(seed) }),
+      needsMore: () => timeUpAt !== undefined && !started.includes(timeUpAt),
       withAcceptance: (line) => line,
       onInterrupted: async ({ line }) => void unfinished.push(line.seed),
       onUnsettled: ({ seed }) => void unsettled.push(seed),
@@ -139,6 +143,13 @@ describe('a trial that stops in doubt', () => {
   it('runs again even if the time is up', async () => {
     const { seeds, ended } = await campaign(validTrial, { first: 0, doubtful: [0], timeLimitMs: -1 });
     expect([ended, seeds]).toEqual(['finished', [0]]);
+  });
+
+  it('stays unsettled if the time is up, and another has found a violation', async () => {
+    const late = { ...options, doubtful: [101, 102], timeLimitMs: -1, timeUpAt: 103 };
+    const { seeds, ended, unsettled } = await campaign(only([101], violation), late);
+    expect([ended, seeds, unsettled]).toEqual(['finished', [103, 101], [102]]);
+    expect((await campaign(validTrial, late)).seeds).toEqual([103, 101, 102]);
   });
 
   it('keeps an interrupted campaign from having finished', async () => {

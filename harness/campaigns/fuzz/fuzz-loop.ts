@@ -50,12 +50,14 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
   const found = new Set<string>();
   /** A trial that ends the campaign has finished. Saving it takes seconds, in which no other should start. */
   let isDecided = false;
+  let hasFailed = false;
   const endsCampaign = (line: TrialLine): boolean =>
     plan.untilFailure && (line.finding?.kind === 'harness' || newSignatures(line).length > 0);
   let ended: Campaign['ended'];
   const queue = new TrialQueue(source, plan, {
     hasEnded: () => stop.aborted || isDecided,
     isTimeUp: () => performance.now() > lastStartMs && needsMore?.() !== true,
+    hasFailed: () => hasFailed,
   });
   const run = async (scheduled: Scheduled) => {
     using observer = observe(scheduled.trial);
@@ -75,6 +77,7 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
       }));
       for (const { line } of results) observer.onChecked(line);
       isDecided ||= results.some(({ line }) => endsCampaign(line));
+      hasFailed ||= results.some(({ line }) => newSignatures(line).length > 0);
       return { ...scheduled, finished, results, wasCut: stop.aborted };
     } catch (error) {
       errors.push(error);

@@ -10,10 +10,12 @@ import {
   scheduleHead,
 } from './trial-schedule.ts';
 
-/** Both are asked before each trial. */
+/** They are asked before each trial. */
 interface Limits {
   readonly hasEnded: () => boolean;
   readonly isTimeUp: () => boolean;
+  /** A trial has found a violation that is not accepted. */
+  readonly hasFailed: () => boolean;
 }
 
 export class TrialQueue {
@@ -67,9 +69,14 @@ export class TrialQueue {
     this.#isExhausted = true;
   }
 
-  /** The campaign has no verdict without them, so they start even if its time is up. */
+  /** Unless the campaign has failed, it has no verdict without them, so they start even if its time is up. */
   *takeDeferred(): Generator<Scheduled> {
-    while (this.#deferred.length > 0 && !this.#limits.hasEnded()) yield this.#deferred.shift() as Scheduled;
+    const { hasEnded, hasFailed, isTimeUp } = this.#limits;
+    while (this.#deferred.length > 0 && !hasEnded()) {
+      const scheduled = this.#deferred.shift() as Scheduled;
+      if (hasFailed() && isTimeUp()) this.#uncounted--;
+      else yield scheduled;
+    }
   }
 
   /** A stall must be simulated in full sooner or later, so deferring it pays only while the opening waits. */

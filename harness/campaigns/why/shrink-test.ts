@@ -51,7 +51,15 @@ export async function shrinkTest(args: TestArguments, planned: PlannedTest): Pro
   // Only the wrong results count if there are any, so another kind must not end a rerun before them.
   const failFast = kinds.every(namesWrongResult) || !kinds.some(namesWrongResult);
   await using rerunner = new Rerunner({ directory, plan, signal, deadline: Infinity });
-  const config = without(parseSavedConfig(plan.summary.config), 'seed', 'faults', 'failFast');
+  // With the seed of a simulated store's run, the plan has that run's calls in place of `faults`.
+  const unscheduled = without(
+    parseSavedConfig(plan.summary.config),
+    'faults',
+    'faultCalls',
+    'nemesis',
+    'timeLimitMs',
+  );
+  const config = without(unscheduled, 'seed', 'failFast');
   const options: RetryOptions = {
     rerunner,
     plan: plan.summary,

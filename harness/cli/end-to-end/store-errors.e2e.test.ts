@@ -55,6 +55,17 @@ async function run(text: string, ...more: readonly string[]) {
 }
 
 describe("a user's store", { timeout: 400_000 }, () => {
+  it('whose `logFiles` throws at the end keeps the violation that its log shows', async () => {
+    const { exitCode, stdout } = await run(
+      storeText({
+        start: parts.start.replace('`require', '`process.stdout.write("PANIC"); require'),
+        more: "neverLogged: ['PANIC'], logFiles() { throw new Error('no such log'); },",
+      }),
+    );
+    expect(stdout).toContain('PANIC');
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
   it('with an uncaught error in its client code is still checked, with one note', async () => {
     const { exitCode, stdout } = await run(
       storeText({

@@ -22,6 +22,7 @@ export interface Observers extends Required<Omit<Observer, 'finish'>> {
 }
 
 export function createObservers(test: RunningTest): Observers {
+  // In the Linux simulator, observers poll less often while a run waits for hours.
   const slowing = test.plan.environment.systemCalls && slowingTimer(test.time);
   const status = observeStatus(test, slowing ?? test.time);
   const assertions = observeAssertions(test);

@@ -1,4 +1,5 @@
-// Process faults.
+// Process faults. Each `action` is a row of `processRules` in node-states.ts, which says in which states a node can take it. A new
+// fault adds a row, or reuses one and gives its call another name with `f`. ../README.md has the other steps.
 
 import type { Node } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';

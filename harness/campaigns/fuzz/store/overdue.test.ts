@@ -19,17 +19,23 @@ const withTimeout = (run: ReturnType<typeof runOf>, recoveryTimeoutMs = 60_000) 
   plan: { ...run.plan, recoveryTimeoutMs },
 });
 
-it('a trial is not stuck if its wait began later, or is far advanced', () => {
-  expect(isStuckSince(withTimeout(runOf(fault(5, 26), ['n1'])), 20e9)).toBe(false);
-  expect(isStuckSince(withTimeout(runOf(fault(5, 10), ['n1'])), 20e9)).toBe(true);
-  expect(isStuckSince(withTimeout(runOf(fault(5, 10), ['n1']), 30_000), 20e9)).toBe(false);
+it('a trial is stuck only if it has taken no write for the whole time, and its timeout is far off', () => {
+  const stalled = runOf(fault(5, 10), nodes);
+  expect(isStuckSince(withTimeout(stalled), 20e9)).toBe(true);
+  expect(isStuckSince(withTimeout(stalled, 30_000), 20e9)).toBe(false);
+  expect(isStuckSince(withTimeout(runOf(fault(5, 26), nodes)), 20e9)).toBe(false);
+  expect(isStuckSince(withTimeout(runOf(fault(5, 10), ['n1'])), 20e9)).toBe(false);
 });
 
-it('a trial is stuck if its end takes that long', () => {
-  const { plan, history } = runOf([[20, 'phase', {}]], []);
-  const ops = [...history].map((op) => (op.f === 'phase' ? { ...op, value: 'final' } : op));
-  const run = withTimeout({ plan, history: History.of(ops) });
-  expect([isStuckSince(run, 19e9), isStuckSince(run, 25e9)]).toEqual([false, true]);
+it('a trial that has recovered is stuck if no call succeeds any more', () => {
+  const ending = (failing: readonly string[]) => {
+    const { plan, history } = runOf([[20, 'phase', {}]], failing);
+    const ops = [...history].map((op) => (op.f === 'phase' ? { ...op, value: 'final' } : op));
+    return withTimeout({ plan, history: History.of(ops) });
+  };
+  expect(isStuckSince(ending(nodes), 25e9)).toBe(true);
+  expect(isStuckSince(ending(nodes), 19e9)).toBe(false);
+  expect(isStuckSince(ending(['n1']), 25e9)).toBe(false);
 });
 
 it.each([
@@ -42,7 +48,7 @@ it.each([
   ['the fault is still active', false, runOf([isolate(5, 'n1')], ['n1'])],
   ['the fault has just been healed', false, runOf(fault(5, 29.5), ['n1'])],
 ])('if %s, a stopped trial is overdue and keeps its campaign from passing: %s', (_, expected, run) => {
-  expect([isOverdue(run), isStuckSince(withTimeout(run), 25e9)]).toEqual([expected, expected]);
+  expect(isOverdue(run)).toBe(expected);
   const [item] = trialChecklist({ ...run, verdict: {} } as TestRun, { reason: 'stopped', wasHealthy: false });
   expect(item?.obstacle === 'stall').toBe(expected);
 });
@@ -55,7 +61,6 @@ it.each([
   const { plan, history } = runOf([[30, 'phase', {}]], []);
   const ops = [...history].map((op) => (op.f === 'phase' ? { ...op, value } : op));
   expect(isOverdue({ plan, history: History.of(ops) })).toBe(expected);
-  expect(isStuckSince(withTimeout({ plan, history: History.of(ops) }), 25e9)).toBe(false);
 });
 
 it('a short wait is enough to finish a trial, but not to call it stalled', () => {

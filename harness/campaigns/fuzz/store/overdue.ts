@@ -30,8 +30,19 @@ export function isStuckSince(trial: Recorded, time: number): boolean {
   const { history, plan } = trial;
   const ms = (history.time(history.length - 1) - time) / nanosPerMs;
   if (ms >= (plan.recoveryTimeoutMs ?? 0) / 4) return false;
-  const finalAt = new Timeline(history, plan, []).timeOf('final');
-  return finalAt === Infinity ? hasWaited(trial, Math.max(ms, shortWaitMs)) : finalAt <= time;
+  const timeline = new Timeline(history, plan, []);
+  if (hasRecovered(trial)) return timeline.timeOf('final') <= time && !hasAnsweredSince(history, time);
+  return timeline.lastWriteAt(history.length) <= time && hasWaited(trial, Math.max(ms, shortWaitMs));
+}
+
+export function hasRecovered({ history, plan }: Recorded): boolean {
+  return new Timeline(history, plan, []).indexOf('final') !== Infinity;
+}
+
+function hasAnsweredSince(history: History, time: number): boolean {
+  for (let index = history.length - 1; index >= 0 && history.time(index) > time; index--)
+    if (history.type(index) === 'ok') return true;
+  return false;
 }
 
 /** If such a trial cannot be finished, its campaign is unknown. */

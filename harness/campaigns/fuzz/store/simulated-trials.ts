@@ -31,6 +31,8 @@ interface Circumstances {
   readonly scratch: string;
   readonly control: TrialControl;
   readonly maxCpuMs: number;
+  /** The CPU time at which to look for a stall that defers the trial. Infinite if none does. */
+  readonly firstCheckMs: number;
 }
 
 interface Limited<Recorded> {
@@ -82,7 +84,9 @@ export class SimulatedTrials implements TrialExecutor {
         usageMessage = usageMessageIn(line) ?? usageMessage;
       },
     };
-    const circumstances = { simulation, scratch, control, maxCpuMs };
+    const firstCheckMs =
+      control.deferral === 'on-doubt-or-stall' ? firstStallCheckMs(this.#finishedCpuMs) : Infinity;
+    const circumstances = { simulation, scratch, control, maxCpuMs, firstCheckMs };
     const run = await withinLimits(circumstances, (limited) => this.#warm.simulate(scratch, limited));
     const { recorded, stopped, usedMs } = run;
     const { folder, exitCode } = recorded;
@@ -168,16 +172,15 @@ async function verify(run: TrialRun, circumstances: Circumstances): Promise<Limi
 }
 
 async function withinLimits<Recorded>(
-  { simulation, control, maxCpuMs }: Circumstances,
+  { simulation, control, maxCpuMs, firstCheckMs }: Circumstances,
   simulate: (simulation: StoreSimulation) => Promise<Recorded>,
 ): Promise<Limited<Recorded>> {
   using stop = new TrialStop(control);
   // A trial in real time is never deferred, because another run would not repeat its doubt.
   if (control.deferral !== undefined && control.deferral !== 'settling') stop.whenInDoubt();
-  const firstCheckMs = control.deferral === 'on-doubt-or-stall' ? firstStallCheckMs : Infinity;
   using limit = new CpuLimit(Math.min(firstCheckMs, maxCpuMs), async (limitMs) => {
     if (limitMs < maxCpuMs) {
-      await stop.ifStuck();
+      await stop.ifStuck(simulation.plan.seed === firstSeed);
       return stop.signal.aborted ? undefined : Math.min(2 * limitMs, maxCpuMs);
     }
     const reason = `stopped at the CPU limit of ${formatDurationMs(limitMs)}; raise it with --trial-cpu`;
