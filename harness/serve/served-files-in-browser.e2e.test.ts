@@ -50,8 +50,7 @@ describeInBrowser('files of runs in a browser', ({ emptyPage }) => {
   it('the script of a page reads no other run', async () => {
     const page = await emptyPage();
     await page.goto(`${runs}/sent/report.html`);
-    await page.waitForFunction('document.title !== ""');
-    expect(await page.title()).toBe('refused');
+    await expect.poll(() => page.title()).toBe('refused');
   });
 
   it('XML is shown as text', async () => {
@@ -71,7 +70,6 @@ describeInBrowser('files of runs in a browser', ({ emptyPage }) => {
     expect((await saved).suggestedFilename()).toBe('history.jsonl');
     const copy = page.locator('.copied button').first();
     await copy.click();
-    await page.waitForFunction(`document.querySelector('.copied button').textContent !== 'Copy'`);
-    expect(['Copied', 'Selected']).toContain(await copy.textContent());
+    await expect.poll(() => copy.textContent()).toMatch(/^(?:Copied|Selected)$/);
   });
 });
