@@ -1,4 +1,4 @@
-// Tracks the current leaders during a run.
+// What a run records of its leaders, and who leads according to that.
 
 const shownChanges = 8;
 

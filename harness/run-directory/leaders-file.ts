@@ -1,4 +1,5 @@
-// Reads which nodes claimed to lead, from the file that the run's leader watch writes.
+// leaders.jsonl in a run directory: a line for each change in which nodes claim to lead. Each has its wall-clock time and its time in the
+// history, so that the nodes' logs can be aligned with the history.
 
 import { appendFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';

@@ -1,7 +1,4 @@
-// Records which nodes lead during a run, for reports and never for a verdict. Each node is asked twice a second, unless the
-// environment sees the claims itself.
-// leaders.jsonl in the run directory has a line for each change, with its wall-clock time and
-// its time in the history, so that logs of nodes can be aligned with the history.
+// Follows which nodes lead during a run. Each node is asked twice a second, unless the environment sees the claims itself.
 
 import { setMaxListeners } from 'node:events';
 import type { Environment, Node } from '../../../core/environment.ts';
