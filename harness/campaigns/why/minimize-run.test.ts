@@ -179,6 +179,13 @@ describe('a run that is not exact', () => {
       expect(new Set(tried.map((each) => JSON.stringify(each))).size).toBe(tried.length);
     },
   );
+
+  it('separates two faults that begin at the same time', async () => {
+    const injections = ['n1', 'n2'].map((node) => [{ atMs: 300, tookMs: 0, f: 'kill', value: [node] }]);
+    const { options } = searchFor((each) => JSON.stringify(each).includes('n1'));
+    const { schedule } = await removeFaults({ ...original, schedule: { ...whole, injections } }, options);
+    expect(schedule.injections).toEqual(injections.slice(0, 1));
+  });
 });
 
 it('the first reruns are cut short, whether or not the violation has a time', () => {

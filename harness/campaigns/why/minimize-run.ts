@@ -162,6 +162,9 @@ class Search<F extends Failure> {
 
   /** Resolves to whether the first round was completed. */
   async removeFaults(): Promise<boolean> {
+    // In an exact run, the faults of one moment are one strike. A hand-written schedule may give unrelated faults the same time.
+    const identify = (injection: Injection): unknown =>
+      this.#options.isExact ? startOf(injection) : injection[0];
     let isComplete = true;
     for (let round = 0; round < this.#countRounds('faults'); round++) {
       await this.#keepFaults(() => false, round);
@@ -169,10 +172,10 @@ class Search<F extends Failure> {
       for (const kind of new Set(this.best.schedule.injections.map(([first]) => first?.f)))
         await this.#keepFaults(([first]) => first?.f !== kind, round);
       for (let size = this.best.schedule.injections.length >> 1; size >= 1; size >>= 1) {
-        const starts = this.best.schedule.injections.map(startOf);
+        const starts = this.best.schedule.injections.map(identify);
         for (let end = starts.length; end > 0; end -= size) {
           const removed = starts.slice(Math.max(0, end - size), end);
-          await this.#keepFaults((injection) => !removed.includes(startOf(injection)), round);
+          await this.#keepFaults((injection) => !removed.includes(identify(injection)), round);
         }
       }
       if (round === 0) isComplete = !this.#hasSkipped.has('faults');
