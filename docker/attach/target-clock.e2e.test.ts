@@ -19,7 +19,10 @@ test("a process's clock can be changed if libfaketime rereads the control file e
 });
 
 test.each([
-  [{ LD_PRELOAD: '' }, 'started without LD_PRELOAD=…/libfaketimeMT.so.1; see docs/environments.md#clocks'],
+  [
+    { LD_PRELOAD: '' },
+    'started without LD_PRELOAD=…/libfaketimeMT.so.1; see docs/reference/running-clusters.md#clocks',
+  ],
   [{ FAKETIME_TIMESTAMP_FILE: '/etc/faketimerc' }, 'FAKETIME_TIMESTAMP_FILE=/dev/shm/faultline/control'],
   [{ FAKETIME_NO_CACHE: '0' }, 'without FAKETIME_NO_CACHE=1'],
 ])('a missing variable is named: %o', (changed, message) => {

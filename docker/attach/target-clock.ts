@@ -117,7 +117,7 @@ export function missingVariable(variables: Target['variables']): string | undefi
     : 'LD_PRELOAD=…/libfaketimeMT.so.1';
   return missing === undefined
     ? undefined
-    : `its process was started without ${missing}; see docs/environments.md#clocks for the lines to add to a Compose file`;
+    : `its process was started without ${missing}; see docs/reference/running-clusters.md#clocks for the lines to add to a Compose file`;
 }
 
 /** Prints the main process's PID and UID. Descends past init processes such as tini. */

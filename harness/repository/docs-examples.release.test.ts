@@ -21,9 +21,9 @@ import { installTimeoutMs } from './package.fixture.ts';
 
 // These sections need Docker or change their files as they go, and have their own tests in cli/end-to-end/.
 const testedElsewhere = [
-  'docs/reports.md#find-the-cause',
+  'docs/causes.md',
   'docs/compose.md#test-a-compose-project',
-  'docs/compose.md#your-own-image',
+  'docs/images.md#your-own-image',
 ];
 const sections = readPages()
   .flatMap(sectionsOf)

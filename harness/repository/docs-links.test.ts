@@ -37,7 +37,7 @@ it('the pages that code and templates name exist', () => {
   const mentions = files
     .filter((path) => /(?:\.(?:m?[jt]s|[ch]|go|py|sh|yml|md)|Dockerfile)$/.test(path))
     .flatMap((path) => {
-      const links = readFileSync(join(root, path), 'utf8').match(/\bdocs\/[\w-]+\.md(?:#[\w-]+)?/g) ?? [];
+      const links = readFileSync(join(root, path), 'utf8').match(/\bdocs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? [];
       return links.map((link) => ({ path, link }));
     });
   expect(mentions.map(({ path }) => path)).toContain('docker/attach/target-clock.ts');

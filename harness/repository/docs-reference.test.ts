@@ -26,15 +26,15 @@ const olderNames = ['leastAvailability', 'longestRecoveryMs'];
 const adapter = 'harness/api/adapter.ts';
 
 it.each([
-  ['docs/adapter-reference.md', 'Store', adapter],
-  ['docs/adapter-reference.md', 'PinnedFields', 'harness/api/pinned-adapter.ts'],
-  ['docs/adapter-reference.md', 'PinnedNodeFields', 'harness/api/pinned-adapter.ts'],
-  ['docs/adapter-reference.md', 'NodeLike', adapter],
-  ['docs/adapter-reference.md', 'NodeInRole', adapter],
-  ['docs/configuration.md', 'GateConfig', 'harness/campaigns/gate/gate-config.ts'],
-  ['docs/configuration.md', 'GateTest', 'harness/campaigns/gate/gate-config.ts'],
-  ['docs/configuration.md', 'Policy', 'harness/campaigns/gate/gate.ts'],
-  ['docs/configuration.md', 'ExpectedViolation', 'harness/campaigns/runner/expected-violations.ts'],
+  ['docs/reference/adapter.md', 'Store', adapter],
+  ['docs/reference/adapter.md', 'PinnedFields', 'harness/api/pinned-adapter.ts'],
+  ['docs/reference/adapter.md', 'PinnedNodeFields', 'harness/api/pinned-adapter.ts'],
+  ['docs/reference/adapter.md', 'NodeLike', adapter],
+  ['docs/reference/adapter.md', 'NodeInRole', adapter],
+  ['docs/reference/configuration.md', 'GateConfig', 'harness/campaigns/gate/gate-config.ts'],
+  ['docs/reference/configuration.md', 'GateTest', 'harness/campaigns/gate/gate-config.ts'],
+  ['docs/reference/configuration.md', 'Policy', 'harness/campaigns/gate/gate.ts'],
+  ['docs/reference/configuration.md', 'ExpectedViolation', 'harness/campaigns/runner/expected-violations.ts'],
 ])('%s has a row for each field of %s', (page, type, file) => {
   const fields = fieldsOf(file, type);
   expect(fields).not.toEqual([]);
@@ -42,7 +42,7 @@ it.each([
 });
 
 it('the list of systems has one row for each system', () => {
-  const rows = rowsOf(readSection('docs/systems.md#expected-results').text).filter(
+  const rows = rowsOf(readSection('docs/reference/systems.md#expected-results').text).filter(
     (name) => name !== '--system',
   );
   expect(rows.toSorted()).toEqual(systems.map(({ name }) => name).toSorted());

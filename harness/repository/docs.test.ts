@@ -44,7 +44,7 @@ it('the index of the manual links to every page', () => {
 });
 
 it('each file in docs/examples is linked once, so that the tests of its section get it', () => {
-  const linked = pages.flatMap(linksOf).filter((link) => link.startsWith('examples/'));
+  const linked = pages.flatMap(linksOf).flatMap((link) => /^(?:\.\.\/)?(examples\/.+)/.exec(link)?.[1] ?? []);
   const files = readdirSync(join(root, 'docs/examples')).map((name) => `examples/${name}`);
   expect(linked.toSorted()).toEqual(files.toSorted());
 });
@@ -126,7 +126,7 @@ describe('the documents', () => {
 
   it('say which fault is possible where', (context) => {
     needsLinux(context, 'the clock fault in local processes');
-    const page = pages.find(({ path }) => path === 'docs/faults.md');
+    const page = pages.find(({ path }) => path === 'docs/reference/faults.md');
     const rows = [
       ...(page?.prose.matchAll(/^\| (`[a-z].+?) \| .+ \| (all|local|sim|docker)\b(.*) \|$/gm) ?? []),
     ];

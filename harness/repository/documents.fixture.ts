@@ -32,7 +32,9 @@ export interface Session {
 const fence = /^ *```(\w*)\n(.*?)^ *```$/gms;
 
 export function readPages(): readonly Page[] {
-  const names = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
+  const names = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.md'),
+  );
   return ['README.md', ...names.map((name) => `docs/${name}`)].map(readPage);
 }
 
@@ -74,7 +76,7 @@ function parsePage(path: string, text: string): Page {
 }
 
 function linkedExamples(prose: string): readonly Block[] {
-  return [...prose.matchAll(/\]\(examples\/([\w.-]+)\)/g)].map(([, file = '']) => ({
+  return [...prose.matchAll(/\]\((?:\.\.\/)?examples\/([\w.-]+)\)/g)].map(([, file = '']) => ({
     language: extname(file).slice(1),
     text: readFileSync(join(root, 'docs/examples', file), 'utf8'),
     file,

@@ -59,7 +59,7 @@ export function examplesOf(sections: readonly Page[]): readonly Example[] {
 
 /** Whether the commands of this section work in a project that earlier ones have set up, so that none stands alone. */
 export function isWalkthrough(path: string): boolean {
-  return path.startsWith('README.md') || path === 'docs/getting-started.md#tutorial';
+  return ['README.md', 'docs/getting-started.md', 'docs/tutorial.md'].some((page) => path.startsWith(page));
 }
 
 function filesOf({ blocks }: Page): Files {

@@ -50,7 +50,7 @@ describe('the comparison of a suite', () => {
 });
 
 describe('a known difference', () => {
-  const manual = ['docs/simulator.md', 'harness/simulator/README.md']
+  const manual = ['docs/reference/simulator.md', 'harness/simulator/README.md']
     .map((path) => readFileSync(join(checkout, path), 'utf8'))
     .join('\n');
 

@@ -1,7 +1,7 @@
 // Compares what a suite printed on Linux and in the simulator, test by test.
 
 export interface KnownDifference {
-  /** The start of its row in docs/simulator.md or in the simulator's README, which gives the reason. */
+  /** The start of its row in docs/reference/simulator.md or in the simulator's README, which gives the reason. */
   readonly row: string;
   /** The tests that show it, by suite. */
   readonly tests: Readonly<Record<string, readonly string[]>>;

@@ -11,7 +11,7 @@ import { installPackage } from '../../repository/package.fixture.ts';
 import { isSupported } from '../../simulator/simulator-binary.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
-const guide = readSection('docs/reports.md#find-the-cause');
+const guide = readSection('docs/causes.md');
 
 /** The search's budget is CPU time, so only the numbers of source lines are the same on every machine. */
 function comparable(text: string): string {

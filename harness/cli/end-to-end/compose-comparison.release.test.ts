@@ -112,7 +112,7 @@ async function underFaultline(place: Workplace, image: string, environment: stri
 
 /** The first four cells of each row. */
 async function listedDifferences(): Promise<readonly (readonly string[])[]> {
-  const manual = await readFile(join(root, 'docs/environments.md'), 'utf8');
+  const manual = await readFile(join(root, 'docs/reference/compose.md'), 'utf8');
   const section = manual.split(/^#+ /m).find((text) => text.startsWith('Differences from Docker Compose'));
   const rows = (section ?? '').split('\n').filter((line) => line.startsWith('| '));
   return rows.slice(1).map((row) => row.slice(2).split(' | ').slice(0, 4));

@@ -38,7 +38,7 @@ const fromOldValue = [
 ];
 const oldValue = new RegExp(`^INVALID: .*(?:${fromOldValue.join('|')}) on key `);
 
-/** Keep in sync with docs/systems.md#expected-results, which also lists violations that show only in some runs. */
+/** Keep in sync with docs/reference/systems.md#expected-results, which also lists violations that show only in some runs. */
 const expected: readonly Expected[] = [
   {
     system: 'etcd',

@@ -4,7 +4,7 @@ import { readSection } from '../../repository/documents.fixture.ts';
 import { fileStoreAdapter, scratchDockerfile } from './store-images.fixture.ts';
 
 export function documentedFuzzCommand(): string {
-  const { blocks } = readSection('docs/environments.md#faultline-in-a-container');
+  const { blocks } = readSection('docs/reference/docker.md#faultline-in-a-container');
   return blocks.find(({ text }) => text.includes('faultline fuzz'))?.text ?? '';
 }
 

@@ -79,7 +79,7 @@ describe.skipIf(!canRun)('a new user', { timeout: 1_800_000 }, () => {
 
   it('finds a small cause in the tutorial, and ends with a gate that catches broken replication', async () => {
     const cwd = join(home, 'tutorial');
-    const results = await follow(readSection('docs/getting-started.md#tutorial'), cwd);
+    const results = await follow(readSection('docs/tutorial.md'), cwd);
     expect(results.at(-1)).toMatchObject({ name: 'gate', exitCode: exitCodes.violation });
 
     const { stdout = '', stderr = '' } = results.find(({ name }) => name === 'why') ?? {};

@@ -11,7 +11,7 @@ type Settings = typeof settings;
 /** Locates a cluster that other tooling has started. */
 export type RunningCluster = ConfigOf<typeof runningSettings>;
 
-/** A test. `faultline test --help-all` and docs/configuration.md describe each setting and its default. */
+/** A test. `faultline test --help-all` and docs/reference/configuration.md describe each setting and its default. */
 export interface TestConfig extends ConfigOf<Settings> {
   /** A workload's name or file, a workload, or a function that makes one for the size of the run. */
   readonly workload: string | Workload | ((size: WorkloadSize) => Workload);

@@ -27,7 +27,7 @@ function referenceRow(name: string, setting: Setting): string {
 
 describe('the settings table', () => {
   it('equals the reference in the manual (vitest --update rewrites it)', async () => {
-    const path = join(root, 'docs/configuration.md');
+    const path = join(root, 'docs/reference/settings.md');
     const header = '| flag | in a config | meaning | default | used by |\n|---|---|---|---|---|\n';
     const [before, rest] = readFileSync(path, 'utf8').split(header);
     expect(rest).toBeDefined();

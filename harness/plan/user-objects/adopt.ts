@@ -16,7 +16,7 @@ import { lastPhasesOf, withExcusedExits } from '../released/library-members.ts';
 import { knownMembers } from './known-members.ts';
 import { environmentMembers, systemMembers, workloadMembers } from './public-members.ts';
 
-/** A test. `faultline test --help-all` and docs/configuration.md describe each setting and its default. */
+/** A test. `faultline test --help-all` and docs/reference/configuration.md describe each setting and its default. */
 export interface PublicConfig extends Omit<TestConfig, 'workload' | 'system' | 'environment' | 'nemesis'> {
   /** A workload's name or file, a workload, or a function that makes one for the size of the run. */
   readonly workload: WorkloadName | PublicWorkload | ((size: WorkloadSize) => PublicWorkload);

@@ -1,4 +1,4 @@
-// The HTTP API of the register, which docs/register-api.md describes. Pure: parses requests and formats replies. A KEY is percent-encoded, and
+// The HTTP API of the register, which docs/reference/register-api.md describes. Pure: parses requests and formats replies. A KEY is percent-encoded, and
 // `definite` in an error refers to this request only, not to an earlier one with the same sequence number.
 
 import type { RegisterCommand, Transaction } from '../../state-machine/command.ts';

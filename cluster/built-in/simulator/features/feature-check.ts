@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { CheckedCluster } from './checked-cluster.ts';
 
-/** One claim of docs/register-api.md, with a script that puts it to the test on a new cluster. */
+/** One claim of docs/reference/register-api.md, with a script that puts it to the test on a new cluster. */
 export interface FeatureCheck {
   readonly claim: string;
   /** The initial voters are n1, n2 and so on. Default: 3. */

@@ -1,4 +1,4 @@
-// The sequential specification of the register's API, written from docs/register-api.md. It shares no code with the state machine.
+// The sequential specification of the register's API, written from docs/reference/register-api.md. It shares no code with the state machine.
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Random } from '../../../../harness/core/random.ts';

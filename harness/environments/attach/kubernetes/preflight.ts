@@ -17,7 +17,7 @@ export async function refuseForbidden(pod: Pod, settings: HelperSettings): Promi
   const missing = await missingPermissions(pod.namespace, settings);
   if (missing.length > 0)
     throw new EnvironmentError(
-      `you lack these permissions in the namespace ${pod.namespace}: ${missing.join(', ')}; see docs/environments.md#kubernetes for a Role that grants them`,
+      `you lack these permissions in the namespace ${pod.namespace}: ${missing.join(', ')}; see docs/reference/running-clusters.md#kubernetes for a Role that grants them`,
     );
   try {
     // Runs the admission controllers, such as Pod Security and quotas.
