@@ -5,29 +5,27 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { beginsAs, readPages, sectionsOf } from './documents.fixture.ts';
+import { readPages, sectionsOf } from './documents.fixture.ts';
 import {
+  dockerSections,
   examplesOf,
   installForExamples,
   isWalkthrough,
   missingToolOf,
-  runCommand,
+  runAsShown,
   typeErrorsOf,
   withoutRerun,
   wordsOf,
   writeFiles,
 } from './examples.fixture.ts';
 import { installTimeoutMs } from './package.fixture.ts';
+import { expectShown, updatesDocs } from './shown-output.fixture.ts';
 
-// These sections need Docker or change their files as they go, and have their own tests in cli/end-to-end/.
-const testedElsewhere = [
-  'docs/causes.md',
-  'docs/compose.md#test-a-compose-project',
-  'docs/images.md#your-own-image',
-];
+// These change their files as they go, and have their own test in cli/end-to-end/, as have those that need Docker.
+const testedElsewhere = ['docs/causes.md', 'docs/reference/causes.md', ...dockerSections];
 const sections = readPages()
   .flatMap(sectionsOf)
-  .filter(({ path }) => !isWalkthrough(path) && !testedElsewhere.includes(path));
+  .filter(({ path }) => !isWalkthrough(path) && !testedElsewhere.some((each) => path.startsWith(each)));
 const sessions = examplesOf(sections);
 const requests = sessions.filter(({ command }) => command.startsWith('curl '));
 const programs = sessions.filter(({ command }) => !command.startsWith('curl '));
@@ -52,8 +50,9 @@ it.for(programs)('$source: $command', async (example, { skip }) => {
   const tool = missingToolOf(example);
   if (tool !== undefined) skip(`${tool} is not installed`);
   await writeFiles(directory, example.files);
-  const { exitCode, stdout, stderr } = await runCommand(withoutRerun(example), directory, bin);
-  expectOutput(stdout, example.output);
+  const command = updatesDocs ? example.command : withoutRerun(example);
+  const { exitCode, stdout, stderr } = await runAsShown(command, directory, bin);
+  expectShown(example, stdout);
   expect(exitCode, stderr).toBe(example.exitCode);
 });
 
@@ -73,18 +72,13 @@ it('a register answers as its page says', async () => {
     url ||= /http:\S+/.exec(line)?.[0] ?? '';
     if (!line.startsWith('Ctrl-C')) continue;
     try {
-      for (const { command, output } of requests) expectOutput(await curl(command, url), output);
+      for (const request of requests) expectShown(request, await curl(request.command, url));
     } finally {
       cluster.kill('SIGTERM');
     }
   }
   expect(url).not.toBe('');
 });
-
-/** `…` in a document stands for any text, and so does what follows its last line. */
-function expectOutput(output: string, expected: string): void {
-  if (!beginsAs(output, expected)) expect(output).toBe(expected);
-}
 
 /** Does what curl would do, which not every machine has. */
 async function curl(command: string, url: string): Promise<string> {

@@ -16,24 +16,31 @@ import {
   flagsOf,
   linksOf,
   readDetailPages,
+  readPage,
   readPages,
   root,
   sectionsOf,
+  sessionsOf,
 } from './documents.fixture.ts';
-import { examplesOf } from './examples.fixture.ts';
+import { examplesOf, isWalkthrough } from './examples.fixture.ts';
 
 const manual = readPages();
 const pages = [...manual, ...readDetailPages()];
-const readme = pages.find(({ path }) => path === 'README.md');
+const readme = readPage('README.md');
 
 describe('README.md', () => {
   it('has commands that fit the screen of a phone', () => {
-    const lines =
-      readme?.blocks.flatMap(({ language, text }) =>
-        ['sh', 'console'].includes(language) ? text.split('\n') : [],
-      ) ?? [];
+    const scripts = readme.blocks.filter(({ language }) => language === 'sh').map(({ text }) => text);
+    const typed = sessionsOf(readme).map((session) => `$ ${session.typed}`);
+    const lines = [...scripts, ...typed].flatMap((text) => text.split('\n'));
     expect(lines.filter((line) => line.length > 36)).toEqual([]);
   });
+});
+
+it('the README and the first pages show whole results', () => {
+  const sessions = manual.filter(({ path }) => isWalkthrough(path)).flatMap(sessionsOf);
+  expect(sessions).not.toEqual([]);
+  expect(sessions.filter(({ output }) => output === '' || /(?:^|\s)…/.test(output))).toEqual([]);
 });
 
 it('the index of the manual links to every page', () => {
@@ -69,7 +76,10 @@ describe('the documents', () => {
   });
 
   it('have diffs that apply to the example node', () => {
-    for (const page of pages) expect(() => examplesOf(sectionsOf(page)), page.path).not.toThrow();
+    for (const page of pages) {
+      const parts = isWalkthrough(page.path) ? [page] : sectionsOf(page);
+      expect(() => examplesOf(parts), page.path).not.toThrow();
+    }
     expect(applyDiff('a\nb\nc\n', ' a\n-b\n+d\n')).toBe('a\nd\nc\n');
     expect(() => applyDiff('a\nb\n', '-c\n+d\n')).toThrow('does not apply');
   });

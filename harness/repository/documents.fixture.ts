@@ -100,13 +100,15 @@ export function anchorsOf({ prose }: Page): readonly string[] {
   );
 }
 
-export function sessionsOf({ blocks }: Page): readonly Session[] {
+/** `typed` is the command with its line breaks. */
+export function sessionsOf({ blocks }: Page): readonly (Session & { readonly typed: string })[] {
   return blocks
     .filter(({ language }) => language === 'console')
-    .flatMap(({ text }) => joinedLines(text).split(/^\$ /m).slice(1))
+    .flatMap(({ text }) => text.split(/^\$ /m).slice(1))
     .map((session) => {
-      const end = session.indexOf('\n');
-      return { command: session.slice(0, end), output: session.slice(end + 1).trimEnd() };
+      const end = session.search(/(?<! \\)\n/);
+      const typed = session.slice(0, end);
+      return { typed, command: joinedLines(typed), output: session.slice(end + 1).trimEnd() };
     });
 }
 

@@ -20,7 +20,7 @@ export interface Example {
   readonly setup: readonly string[];
   readonly command: string;
   readonly exitCode: number;
-  /** How the output begins, where `…` stands for any text. */
+  /** The output as the page shows it, where `…` stands for any text. */
   readonly output: string;
 }
 
@@ -57,9 +57,17 @@ export function examplesOf(sections: readonly Page[]): readonly Example[] {
   });
 }
 
+/** The sections whose examples need a Docker engine. */
+export const dockerSections = [
+  'docs/compose.md#test-a-compose-project',
+  'docs/images.md#your-own-image',
+] as const;
+
+const walkthroughs = ['README.md', 'docs/getting-started.md', 'docs/tutorial.md'];
+
 /** Whether the commands of this section work in a project that earlier ones have set up, so that none stands alone. */
 export function isWalkthrough(path: string): boolean {
-  return ['README.md', 'docs/getting-started.md', 'docs/tutorial.md'].some((page) => path.startsWith(page));
+  return walkthroughs.some((page) => path.startsWith(page));
 }
 
 function filesOf({ blocks }: Page): Files {
@@ -148,6 +156,35 @@ export function runCommand(command: string, cwd: string, bin: string) {
   const script = { faultline: bin, vitest: join(root, 'node_modules/vitest/vitest.mjs') }[program];
   const run = execa({ cwd, reject: false });
   return script === undefined ? run(program, args) : run('node', [script, ...args]);
+}
+
+export interface Printed {
+  readonly exitCode: number | undefined;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Runs `faultline` with its standard output on a terminal of 80 columns, and any other program as it is. */
+export async function runAsShown(command: string, cwd: string, bin: string): Promise<Printed> {
+  const [, npx, args] = /^(npx )?faultline (.*)/.exec(command) ?? [];
+  if (args === undefined) {
+    const { exitCode, stdout, stderr } = await runCommand(command, cwd, bin);
+    return { exitCode, stdout, stderr };
+  }
+  // Faultline writes `npx` before the commands that it suggests if npm has started it.
+  const env = {
+    NO_COLOR: '1',
+    SHELL: '/bin/sh',
+    BIN: bin,
+    npm_lifecycle_event: npx === undefined ? '' : 'start',
+  };
+  const line = `stty cols 80; exec node "$BIN" ${args} </dev/null 2>&3`;
+  const { exitCode, stdout, stderr } = await execa({ cwd, env, stdin: 'ignore', reject: false })('sh', [
+    '-c',
+    'exec script --quiet --return --command "$0" /dev/null 3>&2',
+    line,
+  ]);
+  return { exitCode, stdout: stdout.replaceAll('\r', ''), stderr };
 }
 
 export function wordsOf(command: string): string[] {

@@ -1,14 +1,16 @@
 // Follows the guides that need Docker with the installed package: writes their files, runs their commands and applies their diffs.
 
 import { randomUUID } from 'node:crypto';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureToolbox } from '../../../docker/images/image.ts';
-import { applyDiff, beginsAs, readSection, sessionsOf } from '../../repository/documents.fixture.ts';
+import { readSection } from '../../repository/documents.fixture.ts';
+import type { dockerSections } from '../../repository/examples.fixture.ts';
+import { followPage } from '../../repository/follow-page.fixture.ts';
 import { installPackage, installTimeoutMs } from '../../repository/package.fixture.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
@@ -32,36 +34,19 @@ await describeDocker('the guides', (engine) => {
   const withTestImages = (text: string) =>
     text.replaceAll('node:22', nodeImage).replaceAll('my-store:1.4', tag);
 
-  /** Follows the section with this anchor, and returns the exit code of each command. */
-  async function follow(name: string): Promise<unknown[]> {
-    const page = readSection(`docs/compose.md#${name}`);
-    const cwd = join(project, name);
-    await mkdir(cwd);
-    const run = execa({ cwd, reject: false });
-    await run('node', [bin, 'init']);
-    const node = join(cwd, 'example-node.mjs');
-    const exitCodes: unknown[] = [];
-    for (const block of page.blocks) {
-      if (block.file !== undefined) await writeFile(join(cwd, block.file), withTestImages(block.text));
-      if (block.language === 'diff')
-        await writeFile(node, applyDiff(await readFile(node, 'utf8'), block.text));
-      for (const { command, output } of sessionsOf({ ...page, blocks: [block] })) {
-        const [program = '', ...args] = withTestImages(command).split(' ');
-        const isFaultline = program === 'faultline';
-        const ran = await (isFaultline ? run('node', [bin, ...args]) : run(program, args));
-        const printed = `${ran.stderr}\n${ran.stdout}`;
-        expect(beginsAs(isFaultline ? printed : ran.stdout, output), printed).toBe(true);
-        exitCodes.push(ran.exitCode);
-      }
-    }
-    return exitCodes;
+  /** Follows this section, and returns the exit code of each command. */
+  async function follow(link: (typeof dockerSections)[number]): Promise<unknown[]> {
+    const cwd = await mkdtemp(join(project, 'guide-'));
+    await execa('node', [bin, 'init'], { cwd });
+    const steps = await followPage(readSection(link), { cwd, bin, adapt: withTestImages });
+    return steps.map(({ exitCode }) => exitCode);
   }
 
   it.skipIf(isSkipped)(
     'the Compose project passes, and fails with its bug',
     { timeout: 900_000 },
     async () => {
-      expect(await follow('test-a-compose-project')).toEqual([0, 1]);
+      expect(await follow('docs/compose.md#test-a-compose-project')).toEqual([0, 1]);
     },
   );
 
@@ -69,6 +54,6 @@ await describeDocker('the guides', (engine) => {
     onTestFinished(async () => {
       await execa('docker', ['image', 'rm', tag], { reject: false });
     });
-    expect(await follow('your-own-image')).toEqual([0, 0]);
+    expect(await follow('docs/images.md#your-own-image')).toEqual([0, 0]);
   });
 });

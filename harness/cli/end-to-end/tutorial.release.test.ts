@@ -1,19 +1,12 @@
 // Follows the README and then the tutorial with the installed package. It runs their commands and applies their diffs, and adds no file.
 
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { isWithin, sizeOf } from '../../campaigns/why/run-size.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import {
-  applyDiff,
-  beginsAs,
-  type Page,
-  readPage,
-  readSection,
-  sessionsOf,
-} from '../../repository/documents.fixture.ts';
-import { exitCodeOf, runCommand } from '../../repository/examples.fixture.ts';
+import { readPage } from '../../repository/documents.fixture.ts';
+import { followPage, mayShorten } from '../../repository/follow-page.fixture.ts';
 import { installPackage, installTimeoutMs } from '../../repository/package.fixture.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { isSupported } from '../../simulator/simulator-binary.ts';
@@ -25,18 +18,21 @@ if (!canRun) process.stderr.write('skipped: the tutorial needs the simulator for
 const shortRun = '--env sim --time-limit 8s --rate 10';
 
 /** Flags that make a command cheap and deterministic. With FAULTLINE_LONG, each runs as it is written. */
-const cheaperFlags: Readonly<Record<string, string>> = process.env['FAULTLINE_LONG']
-  ? {}
-  : {
-      'test register': '--env sim --time-limit 15s --rate 50',
-      test: shortRun,
-      fuzz: '--jobs 1',
-      keep: '--tries 3',
-      gate: `${shortRun} --seeds 1 --fuzz none --jobs 1`,
-    };
+const cheaperFlags: Readonly<Record<string, string>> = {
+  test: shortRun,
+  fuzz: '--jobs 1',
+  keep: '--tries 3',
+  gate: `${shortRun} --seeds 1 --fuzz none --jobs 1`,
+};
 
-/** The pages wrap long lines. */
-const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll(/ ?… ?/g, '…').trim();
+const nameOf = (command: string): string => command.replaceAll(/^npx faultline | --.*/g, '');
+
+function shorten(command: string): string {
+  if (!mayShorten) return command;
+  if (command.includes('--env docker')) return `${command} ${shortRun}`;
+  const flags = cheaperFlags[nameOf(command)];
+  return flags === undefined ? command : `${command} ${flags}`;
+}
 
 describe.skipIf(!canRun)('a new user', { timeout: 1_800_000 }, () => {
   let [home, bin] = ['', ''];
@@ -47,42 +43,31 @@ describe.skipIf(!canRun)('a new user', { timeout: 1_800_000 }, () => {
     return () => place[Symbol.asyncDispose]();
   }, installTimeoutMs);
 
-  /** Starts in an empty directory, and resolves to the result of each command. The `sh` blocks only build and install the package. */
-  async function follow(page: Page, cwd: string) {
-    await mkdir(cwd);
-    const node = join(cwd, 'example-node.mjs');
-    const results = [];
-    for (const block of page.blocks) {
-      if (block.language === 'diff')
-        await writeFile(node, applyDiff(await readFile(node, 'utf8'), block.text));
-      for (const { command, output } of sessionsOf({ ...page, blocks: [block] })) {
-        const name = command.replaceAll(/^npx faultline | --.*/g, '');
-        const line = `${command.replace('npx ', '')} ${cheaperFlags[name] ?? ''}`;
-        const { exitCode, stdout, stderr } = await runCommand(line, cwd, bin);
-        const transcript = `${line}\n${stdout}\n${stderr}`;
-        expect(exitCode, transcript).toBe(name === 'why' ? exitCodes.violation : exitCodeOf(output));
-        expect.soft(beginsAs(unwrapped(stdout), unwrapped(output)), transcript).toBe(true);
-        results.push({ name, exitCode, stdout, stderr });
-      }
-    }
-    return results;
-  }
+  /** The `sh` blocks only build and install the package, and open reports. */
+  const follow = (path: string, cwd: string) => followPage(readPage(path), { cwd, bin, adapt: shorten });
 
   it('gets from the top of the README to a gate in CI', async () => {
-    const [page, cwd] = [readPage('README.md'), join(home, 'demo')];
-    const names = (await follow(page, cwd)).map(({ name }) => name);
+    const cwd = join(home, 'demo');
+    const names = (await follow('README.md', cwd)).map(({ command }) => nameOf(command));
     expect(names).toEqual(['test register', 'test register', 'why', 'init', 'gate', 'init']);
     const adapter = await readFile(join(cwd, 'store.mjs'), 'utf8');
-    const excerpt = page.blocks.find(({ language }) => language === 'js')?.text.split('\n');
+    const excerpt = readPage('README.md')
+      .blocks.find(({ language }) => language === 'js')
+      ?.text.split('\n');
     expect(excerpt?.filter((line) => !adapter.includes(line))).toEqual([]);
   });
 
   it('finds a small cause in the tutorial, and ends with a gate that catches broken replication', async () => {
     const cwd = join(home, 'tutorial');
-    const results = await follow(readSection('docs/tutorial.md'), cwd);
-    expect(results.at(-1)).toMatchObject({ name: 'gate', exitCode: exitCodes.violation });
+    await follow('docs/getting-started.md', cwd);
+    const results = await follow('docs/tutorial.md', cwd);
+    expect(results.at(-1)).toMatchObject({
+      command: expect.stringContaining('gate'),
+      exitCode: exitCodes.violation,
+    });
 
-    const { stdout = '', stderr = '' } = results.find(({ name }) => name === 'why') ?? {};
+    const { stdout = '', stderr = '' } = results.find(({ command }) => nameOf(command) === 'why') ?? {};
+    expect(stdout).toMatch(/power\s+loss\s+dropped/);
     const original = /^Run: +(\S+)/m.exec(stderr)?.[1] ?? '';
     const minimized = /^Report: +(\S+)\/report/m.exec(stdout)?.[1] ?? '';
     const readSize = async (run: string) => sizeOf((await readSavedRun(resolve(cwd, run))).history);
