@@ -21,8 +21,8 @@ function rowsOf(text: string): string[] {
   return [...firstCells.matchAll(/`(?:[^`(]*\.)?([\w-]+)[`(]/g)].map(([, name = '']) => name);
 }
 
-/** Still accepted, but the manual uses `minAvailability` and `maxRecoveryMs`. */
-const olderNames = ['leastAvailability', 'longestRecoveryMs'];
+/** Still accepted, but only the page on compatibility has them. */
+const olderNames = ['leastAvailability', 'longestRecoveryMs', 'redis-multi'];
 const adapter = 'harness/api/adapter.ts';
 
 it.each([
@@ -45,5 +45,6 @@ it('the list of systems has one row for each system', () => {
   const rows = rowsOf(readSection('docs/reference/systems.md#expected-results').text).filter(
     (name) => name !== '--system',
   );
-  expect(rows.toSorted()).toEqual(systems.map(({ name }) => name).toSorted());
+  const names = systems.map(({ name }) => name).filter((name) => !olderNames.includes(name));
+  expect(rows.toSorted()).toEqual(names.toSorted());
 });

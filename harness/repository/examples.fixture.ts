@@ -61,6 +61,8 @@ export function examplesOf(sections: readonly Page[]): readonly Example[] {
 export const dockerSections = [
   'docs/compose.md#test-a-compose-project',
   'docs/images.md#your-own-image',
+  'docs/environments.md#run-a-test-in-docker',
+  'docs/environments.md#run-your-own-system-in-docker',
 ] as const;
 
 const walkthroughs = ['README.md', 'docs/getting-started.md', 'docs/tutorial.md'];

@@ -20,7 +20,7 @@ export function expectShown(shown: ShownOutput, printed: string, ran = shown.com
 
 export function matchesShown(shown: Session, printed: string, ran = shown.command): boolean {
   const { command, output } = shown;
-  if (!isFaultline(command)) return beginsAs(printed, output);
+  if (!isFaultline(command)) return beginsAs(printed, output.replace(/(?<=^sha256:)\w+/, '…'));
   if (!isWholeResult(shown)) return beginsAs(normalize(printed), normalize(output));
   if (ran === command && isSameEverywhere(shown)) return normalize(printed) === normalize(output);
   return outline(printed) === outline(output);

@@ -50,6 +50,13 @@ await describeDocker('the guides', (engine) => {
     },
   );
 
+  it.for([
+    'docs/environments.md#run-a-test-in-docker',
+    'docs/environments.md#run-your-own-system-in-docker',
+  ] as const)('%s passes', { timeout: 900_000 }, async (link) => {
+    expect(await follow(link)).toEqual([0]);
+  });
+
   it('the image builds and passes', { timeout: 900_000 }, async () => {
     onTestFinished(async () => {
       await execa('docker', ['image', 'rm', tag], { reject: false });
