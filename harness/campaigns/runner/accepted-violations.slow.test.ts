@@ -16,7 +16,7 @@ const recipeSeeds = Array.from({ length: sampleSize(15, 15, 100) }, (_, i) => i 
 /** More keys than a check explains. */
 const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
 const allChanges = ['write', 'cas', 'delete'];
-/** The recipe in docs/raft.md. */
+/** The recipe in docs/reference/raft.md#if-reads-may-be-stale. */
 const localReads = ['stale-read', 'reads-backwards', 'reads-disagree'];
 
 type Outcome = Acceptance & { readonly signatures: readonly string[] };
