@@ -1,13 +1,18 @@
-// `faultline why RUN`: minimizes the faults and operations behind a violation, describes them in one sentence, and shows the
-// code involved (for a simulated store) or how often they reproduce it.
+// `faultline why RUN`: minimizes the faults and operations behind a violation, and answers on one screen with the
+// steps that remain and their possible cause.
 
 import { join } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
-import { evidenceLines, exceptionLines, guessText } from '../../reports/model/cause/evidence-lines.ts';
+import {
+  evidenceParagraphs,
+  exceptionParagraphs,
+  type Paragraph,
+} from '../../reports/model/cause/evidence-lines.ts';
+import { renderAnswer, type WhyAnswer } from '../../reports/model/cause/why-screen.ts';
 import { citedActionLines } from '../../reports/model/violation/cited-actions.ts';
 import { violationSections } from '../../reports/model/violation/describe-violation.ts';
 import { reportLink } from '../../reports/text/report-link.ts';
-import { safeLine, shortened, singleLine } from '../../reports/text/safe-text.ts';
+import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { exceptionsOf } from '../campaigns/evidence/log-evidence.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { showCauseInSeries } from '../campaigns/gate/show-cause.ts';
@@ -20,8 +25,9 @@ import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
 import { otherArchitecture } from '../campaigns/simulation/other-architecture.ts';
 import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
 import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.ts';
-import { violationSentence } from '../campaigns/why/finding-of-run.ts';
+import { violationSentence, violationSteps } from '../campaigns/why/finding-of-run.ts';
 import { explainInexactRun } from '../campaigns/why/inexact/explain-inexact-run.ts';
+import { failureRateText } from '../campaigns/why/inexact/failure-rate.ts';
 import { prepareRepeat } from '../campaigns/why/inexact/retry.ts';
 import { linkCause, type OriginalRun } from '../campaigns/why/link-cause.ts';
 import { endingAtViolation } from '../campaigns/why/rerun-config.ts';
@@ -40,12 +46,11 @@ import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { planConfig } from '../plan/plan-config.ts';
 import type { Evidence } from '../run-directory/explanation.ts';
-import type { TestRun } from '../run-directory/finished-run.ts';
 import { hasReport, locationOf } from '../run-directory/result-location.ts';
 import { createSeriesDirectory } from '../run-directory/series-directory.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print, printJson, printProse, printToStderr } from '../terminal/runnable-commands.ts';
+import { print, printJson, printToStderr } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
@@ -53,21 +58,29 @@ import { enterProject } from './arguments/results-directory.ts';
 import { type WhyArguments, whySyntax } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
+import { suggestKeep } from './keep-suggestion.ts';
 
-const maxChoiceLength = 160;
 const maxReserveMs = 30_000;
 
 type Arguments = Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | 'system' | 'yes'> &
   Partial<Pick<WhyArguments, 'signature' | 'bisect' | 'json'>>;
 
+/** The run that `why` was asked about, and what it needs to answer. */
+interface Question extends OriginalRun {
+  readonly run: FocusedRun;
+  readonly status: StatusLine;
+  readonly suggestNext: (directory: string, signature?: string) => Promise<string>;
+}
+
 export async function whyCommand(args: Arguments): Promise<number> {
   if (args.json) printToStderr();
-  const result = await minimize(enterProject(args));
+  const result = await minimize(args);
   if (args.json) printJson(`${JSON.stringify(result, undefined, 2)}\n`);
   return exitCodeOf(result.verdict);
 }
 
-async function minimize(args: Arguments): Promise<WhyResult> {
+async function minimize(given: Arguments): Promise<WhyResult> {
+  const args = enterProject(given);
   const timeoutMs = durationMs('time-budget', args['time-budget']);
   const calledAt = performance.now();
   const counted = integerInRange('repeat', args.repeat, 1, 1000);
@@ -95,16 +108,23 @@ async function minimize(args: Arguments): Promise<WhyResult> {
   await confirmFaults({ environment: plan.environment, nodes, faults, isAgreed: args.yes });
 
   const directory = await createSeriesDirectory(args.out ?? defaults.out, 'why', new Date());
-  const status = new StatusLine();
+  using status = new StatusLine();
   using interruption = onInterrupt(status.print, () => {}, 'canceling the current run');
   const begun = performance.now() - spentMs;
   const { search: signal, evidence, deadline } = timeBudget(begun, timeoutMs, interruption.signal);
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
-  const onStep = (text: string): void => status.print(`${clock()}  ${text}`);
-  status.print(
-    `Minimizing the violation for up to ${args['time-budget']} (Ctrl-C keeps the best result so far), in ${directory}`,
-  );
+  const onStep = (text: string): void => status.show(`${clock()}  ${text}`);
+  const question: Question = {
+    directory: path,
+    run,
+    status,
+    suggestNext: (kept, signature) =>
+      suggestKeep(kept, args.out, { out: given.out, system: given.system, signature }),
+  };
   for (const line of choiceLines(run)) status.print(safeLine(line));
+  status.show(
+    `Minimizing the violation for up to ${args['time-budget']} (Ctrl-C keeps the best result so far)`,
+  );
   await using rerunner = new Rerunner({ directory, plan, signal, deadline });
   if (isExact) {
     if (counted !== whySyntax.flags.repeat.default)
@@ -117,32 +137,32 @@ async function minimize(args: Arguments): Promise<WhyResult> {
     const options = { config, plan, rerunner, onStep, keepsWorkload: args.bisect === true };
     const explained = await explainRun(run, options);
     if (explained.outcome === 'explained') {
-      await printMinimalRun(explained, run, signal, evidence);
-      await showOnOriginalPage({ directory: path, run }, explained.directory);
-      if (args.bisect) printParagraph(await bisectRun(explained, options));
+      const notes = minimalRunNotes(explained, run, signal.aborted);
+      const shown = await collectParagraphs(explained, evidence);
+      if (args.bisect) notes.push(await bisectRun(explained, options));
+      await printMinimized(question, explained.directory, { ...explained.cause, notes, evidence: shown });
       return minimizedResult(explained.sentence, explained.directory);
     }
-    if (explained.outcome === 'canceled') return notReplayed(run, path, interruption.by() !== undefined);
+    if (explained.outcome === 'canceled')
+      return notReplayed(question, args.signature, interruption.by() !== undefined);
     if (explained.outcome === 'error')
       throw new EnvironmentError(`the run cannot be repeated: ${explained.reason}`);
     const changed = explained.directory === undefined ? [] : await changedInputs(path, explained.directory);
     const reason = changed.length === 0 ? '' : ` (changed: ${singleLine(changed.join(', '))})`;
-    onStep(`the exact run: no such violation${reason}; trying other seeds`);
+    status.print(`The exact run no longer has the violation${reason}, so other seeds are tried.`);
   }
   const options = { config: withoutSchedule(config), rerunner, repeat: counted, signal, onStep };
   const answer = await explainInexactRun(run, options);
   if (answer === undefined)
-    return {
-      ...notSeenAgain(run, rerunner.finishedRuns, interruption.by() !== undefined),
-      ...locationOf(path),
-    };
-  printParagraph(answer.sentence);
-  if (answer.faultNeed !== undefined) printParagraph(answer.faultNeed);
-  if (!answer.isConfirmed)
-    printParagraph(`${stopText(interruption.signal.aborted)} before these steps could be confirmed.`);
-  await printEvidence(answer, evidence);
-  printCommands(answer.directory, await prepareRepeat(answer.smallest, join(directory, 'smallest')));
-  await showOnOriginalPage({ directory: path, run }, answer.directory);
+    return notSeenAgain(question, rerunner.finishedRuns, directory, interruption.by() !== undefined);
+  const rate =
+    answer.count.runs > 0
+      ? failureRateText(answer.count)
+      : `${stopText(interruption.signal.aborted)} before these steps could be confirmed.`;
+  const notes = [rate, answer.faultNeed ?? []].flat();
+  const shown = await collectParagraphs(answer, evidence);
+  const repeat = await prepareRepeat(answer.smallest, join(directory, 'smallest'));
+  await printMinimized(question, answer.directory, { ...answer.cause, notes, evidence: shown }, repeat);
   return minimizedResult(answer.sentence, answer.directory);
 }
 
@@ -170,68 +190,57 @@ function choiceLines(run: FocusedRun): readonly string[] {
   const others = signaturesIn(run).filter((signature) => signature !== signatureOf(chosen ?? {}));
   if (chosen === undefined || others.length === 0) return [];
   return [
-    `This run has several violations. Following: ${shortened(singleLine(chosen.sentence), maxChoiceLength)}`,
-    'To follow another one, add:',
+    `Following ${singleLine(signatureOf(chosen))}. To follow another violation of this run, add:`,
     ...others.map((other) => `  ${shellWords(['--signature', other])}`),
   ];
 }
 
 /** Until a rerun is smaller, the best result is the run itself. */
-function notReplayed(run: TestRun, directory: string, isInterrupted: boolean): WhyResult {
-  const sentence = violationSentence(run, false);
-  printParagraph(sentence);
-  printParagraph(`${stopText(isInterrupted)} before a smaller run was found, so this is the original run.`);
-  printExceptions(exceptionsOf(run, false));
-  printCommands(directory, ['replay', directory]);
-  return { verdict: 'violation', sentence, ...locationOf(directory) };
+async function notReplayed(
+  question: Question,
+  signature: string | undefined,
+  isInterrupted: boolean,
+): Promise<WhyResult> {
+  const { run, directory, suggestNext } = question;
+  const note = `${stopText(isInterrupted)} before a smaller run was found.`;
+  printOriginal(question, note, [`Next:    ${await suggestNext(directory, signature)}`]);
+  return { verdict: 'violation', sentence: violationSentence(run, false), ...locationOf(directory) };
 }
 
 function stopText(isInterrupted: boolean): string {
   return isInterrupted ? 'Interrupted' : "The search's share of the time budget ran out";
 }
 
-function notSeenAgain(run: TestRun, runs: number, isInterrupted: boolean): WhyResult {
-  const once = violationSentence(run, false);
-  if (isInterrupted) {
-    print(`Interrupted before the violation was reproduced. It was seen once: ${once}`);
-    return { verdict: 'interrupted', sentence: once };
-  }
-  print(`${once}; seen once, and not reproduced in ${plural(runs, 'run')}`);
-  printExceptions(exceptionsOf(run, false));
-  print('A longer --time-budget allows more runs. "faultline explain" shows what was recorded.');
-  return { verdict: 'unknown', sentence: once };
+function notSeenAgain(
+  question: Question,
+  runs: number,
+  rerunDirectory: string,
+  isInterrupted: boolean,
+): WhyResult {
+  const { run, directory } = question;
+  const note = isInterrupted
+    ? 'Interrupted before the violation was reproduced.'
+    : `The violation was seen once, and not reproduced in ${plural(runs, 'run')}. A longer --time-budget allows more runs.`;
+  printOriginal(question, note, [`Reruns:  ${singleLine(rerunDirectory)}`]);
+  const verdict = isInterrupted ? 'interrupted' : 'unknown';
+  return { verdict, sentence: violationSentence(run, false), ...locationOf(directory) };
 }
 
-async function printMinimalRun(
-  minimal: MinimalRun,
-  original: FocusedRun,
-  search: AbortSignal,
-  evidence: AbortSignal,
-): Promise<void> {
-  printParagraph(minimal.sentence);
-  printParagraph(`${minimal.faultNeed} ${minimal.reduction}`);
-  if (storyOf(minimal.violation) !== storyOf(mainViolation(original) ?? {}))
-    printParagraph(
-      `The smaller run has other operations, and may have another cause. In the original one: ${violationSentence(original, false)}`,
-    );
-  if (search.aborted) printParagraph('The search ended early, so this is the best result so far.');
-  await printEvidence(minimal, evidence);
-  printCommands(minimal.directory, ['replay', minimal.directory]);
+function minimalRunNotes(minimal: MinimalRun, original: FocusedRun, hasEndedEarly: boolean): string[] {
+  const isOwn = storyOf(minimal.violation) === storyOf(mainViolation(original) ?? {});
+  return [
+    minimal.reduction,
+    minimal.faultNeed ?? [],
+    isOwn ? [] : 'The original run failed with other operations, and may have another cause.',
+    hasEndedEarly ? 'The search ended early, so this is the best result so far.' : [],
+  ].flat();
 }
 
-async function printEvidence(answer: Answer, signal: AbortSignal): Promise<void> {
+async function collectParagraphs(answer: Answer, signal: AbortSignal): Promise<readonly Paragraph[]> {
   const evidence = await addEvidence(answer, signal);
-  printExceptions(evidence.exceptions);
-  const cited = citedActionLines(answer.run, signatureOf(answer.violation ?? {}));
-  if (cited.length > 0) print(['', ...cited.map(singleLine)].join('\n'));
+  const [text, ...items] = citedActionLines(answer.run, signatureOf(answer.violation ?? {})).map(singleLine);
   const [guess] = guessesOf(answer, evidence);
-  if (guess !== undefined) printParagraph(guessText(guess));
-  const lines = evidenceLines(evidence, answer.directory, outputWidth());
-  if (lines.length > 0) print(lines.join('\n'));
-}
-
-function printExceptions(exceptions: Evidence['exceptions'] = []): void {
-  if (exceptions.length > 0) print(exceptionLines({ exceptions }, outputWidth()).join('\n'));
+  return [...(text === undefined ? [] : [{ text, items }]), ...evidenceParagraphs(evidence, guess)];
 }
 
 /** The guesses of the minimized run's report. */
@@ -242,29 +251,50 @@ function guessesOf({ run, violation, sentence, directory }: Answer, evidence: Ev
   return sections?.find(({ name }) => name === 'causes')?.lines ?? [];
 }
 
-/** The original run may be read-only, such as an artifact from CI. */
-async function showOnOriginalPage(original: OriginalRun, minimized: string): Promise<void> {
+/** Resolves to false if that failed. The original run may be read-only, such as an artifact from CI. */
+async function showOnOriginalPage(question: Question, minimized: string): Promise<boolean> {
   try {
-    await linkCause(original, minimized);
-    await showCauseInSeries(original.directory);
+    await linkCause(question, minimized);
+    await showCauseInSeries(question.directory);
+    return true;
   } catch (error) {
-    const text = `The cause could not be added to the report in ${original.directory}: ${(error as Error).message}`;
-    process.stderr.write(`${singleLine(text)}\n`);
+    question.status.print(
+      `The cause could not be added to the report in ${question.directory}: ${(error as Error).message}`,
+    );
+    return false;
   }
 }
 
-function printParagraph(text: string): void {
-  printProse(`\n${safeLine(text)}`);
+/** `repeat` has the arguments that repeat a run which cannot be replayed. */
+async function printMinimized(
+  question: Question,
+  directory: string,
+  answer: Omit<WhyAnswer, 'heading' | 'footer'>,
+  repeat?: readonly string[],
+): Promise<void> {
+  // `keep` follows the link from the original run.
+  const isLinked = await showOnOriginalPage(question, directory);
+  const footer = [
+    reportLine(directory),
+    ...(repeat === undefined ? [] : [`Repeat:  ${shellWords(['faultline', ...repeat])}`]),
+    `Next:    ${await question.suggestNext(isLinked ? question.directory : directory)}`,
+  ];
+  question.status.clear();
+  print(renderAnswer({ ...answer, heading: 'The smallest failing run:', footer }, outputWidth()));
 }
 
-/** `command` repeats the result. */
-function printCommands(directory: string, command: readonly string[]): void {
-  print(
-    [
-      '',
-      `Report:  ${reportLink(directory, hasReport(directory))}`,
-      `Repeat:  ${shellWords(['faultline', ...command])}`,
-      `Next:    ${shellWords(['faultline', 'keep', directory])}`,
-    ].join('\n'),
-  );
+function printOriginal({ run, directory, status }: Question, note: string, next: readonly string[]): void {
+  const answer = {
+    heading: 'The original run:',
+    ...violationSteps(run, false),
+    notes: [note],
+    evidence: exceptionParagraphs({ exceptions: exceptionsOf(run, false) }),
+    footer: [reportLine(directory), ...next],
+  };
+  status.clear();
+  print(renderAnswer(answer, outputWidth()));
+}
+
+function reportLine(directory: string): string {
+  return `Report:  ${reportLink(directory, hasReport(directory))}`;
 }

@@ -3,7 +3,12 @@
 import { actions } from '../../../checkers/actions/steps.ts';
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { causeSentence, faultsSentence } from '../../../reports/model/cause/cause-sentence.ts';
+import {
+  type CauseSteps,
+  causeSteps,
+  joinSteps,
+  stepsOfFaults,
+} from '../../../reports/model/cause/cause-sentence.ts';
 import { wrongResultAt } from '../../../reports/model/cause/operation-steps.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
@@ -60,25 +65,27 @@ export function findingOfRun(
   };
 }
 
-/** The steps to reproduce the violation. `isShrunk`: the run contains only the faults that the violation needs. */
 export function violationSentence(run: FocusedRun, isShrunk: boolean): string {
+  return singleLine(joinSteps(violationSteps(run, isShrunk)));
+}
+
+/** The steps to reproduce the violation. `isShrunk`: the run contains only the faults that the violation needs. */
+export function violationSteps(run: FocusedRun, isShrunk: boolean): CauseSteps {
   const violation = mainViolation(run);
-  if (violation !== undefined && isShrunk) return stepsSentence(run, violation);
+  if (violation !== undefined && isShrunk) return minimalSteps(run, violation);
   const { counterexample, sentence = run.verdict.sentence } = violation ?? {};
-  if (counterexample !== undefined) return singleLine(causeSentence(run, counterexample));
-  return singleLine(run.focus === undefined ? run.verdict.sentence : sentence);
+  if (counterexample !== undefined) return causeSteps(run, counterexample);
+  return { steps: [], outcome: singleLine(run.focus === undefined ? run.verdict.sentence : sentence) };
 }
 
 /** For a minimized run: all its faults up to the violation, the violation's operations, and the violation. */
-export function stepsSentence(
+export function minimalSteps(
   run: TestRun,
   { counterexample, sentence, atMs = Infinity }: RunViolation,
-): string {
-  return singleLine(
-    counterexample === undefined
-      ? faultsSentence(run, atMs * nanosPerMs, sentence)
-      : causeSentence(run, counterexample, 0),
-  );
+): CauseSteps {
+  return counterexample === undefined
+    ? stepsOfFaults(run, atMs * nanosPerMs, singleLine(sentence))
+    : causeSteps(run, counterexample, 0);
 }
 
 /** The kinds of its violations, as a gate names them. Each action and property is a kind of its own. */

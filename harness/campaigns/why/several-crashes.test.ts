@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { budget, compose } from '../../../checkers/checker.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import { htmlReport } from '../../../reports/html/html-report.ts';
-import { evidenceLines } from '../../../reports/model/cause/evidence-lines.ts';
+import { evidenceParagraphs } from '../../../reports/model/cause/evidence-lines.ts';
 import { scriptedRun } from '../../../reports/testdata/scripted-run.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
 import { noEvidence } from '../../run-directory/explanation.ts';
@@ -102,9 +102,9 @@ it("shows each crash's own stack, or else its log", async () => {
   const evidence = await Promise.all(
     violationsIn(run).map((each) => withLogEvidence(noEvidence, run, each, 'run')),
   );
-  expect(evidence.map((each) => evidenceLines(each, 'run', 100))).toEqual([
-    ['', "n1's log before the crash:", '  loading', '  panic: torn'],
-    ['', 'n1 crashes. Its log has the stack.', '  in apply at /srv/a.js:3'],
+  expect(evidence.map((each) => evidenceParagraphs(each))).toMatchObject([
+    [{ text: "n1's log before the crash:", items: ['  loading', '  panic: torn'] }],
+    [{ text: 'n1 crashes. Its log has the stack.', items: ['  in apply at /srv/a.js:3'] }],
   ]);
 });
 

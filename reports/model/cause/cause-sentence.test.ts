@@ -5,7 +5,9 @@ import type { Json } from '../../../checkers/json.ts';
 import { faultBands, faultNames } from '../../../harness/nemesis/registry.ts';
 import { runOf } from '../../testdata/synthetic-run.ts';
 import { describeFaultsBetween } from '../faults/faults-at-answer.ts';
-import { causeSentence, faultsSentence } from './cause-sentence.ts';
+import { causeSentence, joinSteps, stepsOfFaults } from './cause-sentence.ts';
+
+const faultsSentence = (...args: Parameters<typeof stepsOfFaults>) => joinSteps(stepsOfFaults(...args));
 
 const ms = 1_000_000;
 

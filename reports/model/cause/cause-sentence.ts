@@ -11,21 +11,37 @@ import { safeLine } from '../../text/safe-text.ts';
 import { faultSteps, type TimedStep } from '../faults/fault-steps.ts';
 import { operationSteps, wrongResultAt } from './operation-steps.ts';
 
+export interface CauseSteps {
+  /** In chronological order. */
+  readonly steps: readonly string[];
+  /** The violation that they lead to. */
+  readonly outcome: string;
+}
+
+export function joinSteps({ steps, outcome }: CauseSteps): string {
+  return steps.length === 0 ? outcome : `${steps.join(', ')}: ${outcome}`;
+}
+
+export function causeSentence(run: TestRun, counterexample: Counterexample, since?: number): string {
+  return joinSteps(causeSteps(run, counterexample, since));
+}
+
 /**
  * Describes the faults and operations that led to the violation, in chronological order, and then the violation itself.
  * Faults that ended before `since` are omitted; by default, those that ended before the violation's first operation.
  */
-export function causeSentence(
+export function causeSteps(
   run: TestRun,
   counterexample: Counterexample,
   since = counterexample.from,
-): string {
+): CauseSteps {
   const until = wrongResultAt(run.history, counterexample);
   const faults = faultSteps(run, since, until, counterexample.operations);
   const heals = faults.flatMap(({ at, isHeal }) => (isHeal ? at : [])).sort((a, b) => a - b);
   const steps = [...faults, ...operationSteps(run.history, counterexample, heals)];
   const sizes = sizesClause(run.plan, run.history);
-  return `${stepsText(steps)}: ${violationNoun(counterexample)}${sizes === undefined ? '' : `; ${sizes}`}`;
+  const outcome = `${violationNoun(counterexample)}${sizes === undefined ? '' : `; ${sizes}`}`;
+  return { steps: stepTexts(steps), outcome };
 }
 
 /** Whether a sentence of `why` has the operations of this counterexample. */
@@ -59,19 +75,18 @@ export function withExplainedFirst(run: TestRun): TestRun {
 }
 
 /** For a violation without operations, such as a crash: the faults up to `until`, and then the checker's sentence. */
-export function faultsSentence(run: TestRun, until: number, violation: string): string {
+export function stepsOfFaults(run: TestRun, until: number, violation: string): CauseSteps {
   const { history, plan } = run;
   const recovery = phases(history).find(({ name }) => name === 'recovery')?.time ?? Infinity;
   const spans = faultSpans(history, plan.faults);
   // Without a time, a heal at the end of the run may have come after the violation.
   const to = until === Infinity && spans.length > 0 ? recovery : until;
-  const steps = stepsText(faultSteps(run, 0, to));
-  return steps === '' ? violation : `${steps}: ${violation}`;
+  return { steps: stepTexts(faultSteps(run, 0, to)), outcome: violation };
 }
 
-function stepsText(steps: readonly TimedStep[]): string {
+function stepTexts(steps: readonly TimedStep[]): readonly string[] {
   const texts = steps.toSorted((a, b) => a.at - b.at).map(({ text }) => text);
-  return withoutRepetition(texts.filter((text, i) => text !== texts[i - 1])).join(', ');
+  return withoutRepetition(texts.filter((text, i) => text !== texts[i - 1]));
 }
 
 /** Collapses a repeated pair of steps, such as a kill and a restart, into one with a count. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Step } from '../../../harness/run-directory/explanation.ts';
-import { evidenceLines, functionText, ownFrames } from './evidence-lines.ts';
+import { evidenceParagraphs, functionText, ownFrames } from './evidence-lines.ts';
 
 it.each([
   ['failure', 'store_abort serverPanic raft_assert_failed serverAssertWithInfo apply main', 'apply main'],
@@ -40,11 +40,8 @@ it('shows only the frames of a reply that another operation does not have', () =
   ];
   const linesWith = (...steps: Step[]) => {
     const diagrams = steps.map((step) => ({ title: '', notes: [], steps: [step] }));
-    return evidenceLines(
-      { highlights: [{ text: 'n1 answered', step: read }], diagrams, gaps: [] },
-      '.',
-      80,
-    ).slice(2);
+    return evidenceParagraphs({ highlights: [{ text: 'n1 answered', step: read }], diagrams, gaps: [] })[0]
+      ?.items;
   };
   expect(linesWith(write, read)).toEqual(['  in get', '  after running cache']);
   expect(linesWith(read)).toHaveLength(5);
@@ -54,10 +51,16 @@ it('prints one possible cause, and every fact', () => {
   const step: Step = { time: 1, kind: 'disk', from: 'n1', text: '' };
   const guesses = ['first', 'second'].map((text) => ({ text, step, isGuess: true as const }));
   const highlights = [...guesses, { text: 'A fact', step }];
-  expect(evidenceLines({ highlights, diagrams: [], gaps: [] }, '.', 80)).toEqual([
-    '',
+  expect(evidenceParagraphs({ highlights, diagrams: [], gaps: [] }).map(({ text }) => text)).toEqual([
     'Possible cause (a guess): first.',
-    '',
     'A fact.',
   ]);
+});
+
+it('shows logs only if there is no possible cause', () => {
+  const logs = [{ title: "n3's log", lines: ['voting'] }];
+  const textsWith = (guess?: string) =>
+    evidenceParagraphs({ highlights: [], diagrams: [], gaps: [], logs }, guess).map(({ text }) => text);
+  expect(textsWith('n2 was cut off.')).toEqual(['Possible cause (a guess): n2 was cut off.']);
+  expect(textsWith()).toEqual(["n3's log:"]);
 });

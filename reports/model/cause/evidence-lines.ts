@@ -3,7 +3,6 @@
 import { shellWords } from '../../../harness/core/process/shell-words.ts';
 import type { Evidence, Frame, Step, StepCode } from '../../../harness/run-directory/explanation.ts';
 import { safeLine, shortened } from '../../text/safe-text.ts';
-import { wrappedText } from '../../text/wrap-text.ts';
 import { isClientMessage, isSameStep } from './merged-steps.ts';
 
 const maxOwnFrames = 6;
@@ -55,13 +54,16 @@ export function exceptionHighlights({
   }));
 }
 
-/** Each paragraph begins with an empty line. */
-export function exceptionLines(evidence: Pick<Evidence, 'exceptions'>, width: number): readonly string[] {
-  return exceptionHighlights(evidence).flatMap(({ text, step }) => [
-    '',
-    wrappedText(safeLine(text), width),
-    ...codeLines(step),
-  ]);
+export interface Paragraph {
+  readonly text: string;
+  /** The indented lines below it. A frame and its source line are one item. */
+  readonly items: readonly string[];
+  /** The last items matter most, as in a log. Default: the first, as in a stack. */
+  readonly endsWithCause?: true;
+}
+
+export function exceptionParagraphs(evidence: Pick<Evidence, 'exceptions'>): readonly Paragraph[] {
+  return exceptionHighlights(evidence).map(({ text, step }) => ({ text, items: codeItems(step) }));
 }
 
 /** The innermost frames of the store's own code. A failure's frames begin after the `helpers` that only report it. */
@@ -135,38 +137,42 @@ export function debugCommand(directory: string, moment: string): string {
   return shellWords(['faultline', 'replay', directory, '--debug', moment]);
 }
 
-/** Each paragraph begins with an empty line. */
-export function evidenceLines(evidence: Evidence, directory: string, width: number): readonly string[] {
-  const { logs = [], elections = [], gaps } = evidence;
+/** The most telling first. `historyGuess` is a possible cause that was found without the system calls. */
+export function evidenceParagraphs(evidence: Evidence, historyGuess?: string): readonly Paragraph[] {
   // Further guesses tend to restate the first, and the report has them.
   const guess = evidence.highlights.find(({ isGuess }) => isGuess);
   const shown = evidence.highlights.filter((each) => !each.isGuess || each === guess);
   const highlights = distinctHighlights({ ...evidence, highlights: shown });
-  const paragraph = (text: string): string[] => ['', wrappedText(safeLine(text), width)];
-  const moment = highlights.find(({ step }) => step.code !== undefined)?.step.moment;
   return [
-    ...highlights.flatMap(({ text, step }) => [...paragraph(`${text}.`), ...codeLines(step)]),
-    ...(elections.length === 0 ? [] : paragraph('Elections that Faultline saw during the violation:')),
-    ...elections.map(
-      ({ time, from, text }) => `  ${(time / 1e9).toFixed(3)} s  ${safeLine(`${from} ${text}`)}`,
-    ),
-    ...logs.flatMap(({ title, lines }) => [
-      ...paragraph(`${title}:`),
-      ...lines.map((line) => `  ${logLineText(line)}`),
-    ]),
-    ...gaps.flatMap(paragraph),
-    ...(moment === undefined ? [] : ['', `Debug:   ${debugCommand(directory, moment)}`]),
+    ...(historyGuess === undefined ? [] : [{ text: guessText(historyGuess), items: [] }]),
+    ...highlights.map(({ text, step }) => ({ text: `${text}.`, items: codeItems(step) })),
+    ...exceptionParagraphs(evidence),
+    ...evidence.gaps.map((text) => ({ text, items: [] })),
+    // Beside a possible cause, what other nodes did would read like a second one.
+    ...((guess ?? historyGuess) === undefined ? logParagraphs(evidence) : []),
   ];
 }
 
-function codeLines(step: StepWithCode): readonly string[] {
+function logParagraphs({ logs = [], elections = [] }: Evidence): readonly Paragraph[] {
+  const seen = {
+    title: 'Elections that Faultline saw during the violation',
+    lines: elections.map(({ time, from, text }) => `${(time / 1e9).toFixed(3)} s  ${from} ${text}`),
+  };
+  return [...logs, ...(elections.length === 0 ? [] : [seen])].map(({ title, lines }) => ({
+    text: `${title}:`,
+    items: lines.map((line) => `  ${logLineText(line)}`),
+    endsWithCause: true,
+  }));
+}
+
+function codeItems(step: StepWithCode): readonly string[] {
   if (step.code === undefined) return [];
   const { frames: own, helpers } = ownFrames(step);
   return [
-    ...own.flatMap((frame, index) => [
-      `  ${index === 0 ? 'in' : 'from'} ${frameText(withShortPath(frame))}`,
-      ...(frame.source === undefined ? [] : [`      ${safeLine(frame.source)}`]),
-    ]),
+    ...own.map((frame, index) => {
+      const source = frame.source === undefined ? '' : `\n      ${safeLine(frame.source)}`;
+      return `  ${index === 0 ? 'in' : 'from'} ${frameText(withShortPath(frame))}${source}`;
+    }),
     ...(helpers.length === 0 ? [] : [`  ${helpersText(helpers)}`]),
     ...otherFunctions(step.code).flatMap(({ label, frames }) =>
       frames.map(

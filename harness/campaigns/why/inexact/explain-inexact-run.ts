@@ -3,6 +3,7 @@
 
 import assert from 'node:assert';
 import { plural } from '../../../../checkers/plural.ts';
+import type { CauseSteps } from '../../../../reports/model/cause/cause-sentence.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { clientNodes } from '../../../core/roles.ts';
 import type { PlanSummary } from '../../../facts/plan-summary.ts';
@@ -20,12 +21,14 @@ import {
   hasViolationOf,
   spanOfViolation,
   violationSentence,
+  violationSteps,
 } from '../finding-of-run.ts';
 import { likelySchedules, minimizeRun, type Stage } from '../minimize-run.ts';
 import type { Rerunner } from '../rerunner.ts';
 import { sizeOf } from '../run-size.ts';
 import { type Answer, saveAnswer } from '../save-cause.ts';
 import { type Schedule, toRecording, toSchedule } from '../schedule.ts';
+import { type FailureCount, failureRateClause } from './failure-rate.ts';
 import { writeLooseScript } from './loose-script.ts';
 import {
   defaultTries,
@@ -55,13 +58,14 @@ export interface InexactOptions {
 
 export interface InexactAnswer extends Answer {
   readonly smallest: FailingVariant;
-  /** False if the search ended before it could count how often the result fails. */
-  readonly isConfirmed: boolean;
+  readonly cause: CauseSteps;
+  /** How often the result failed. It has no runs if the search ended before it could count that. */
+  readonly count: FailureCount;
 }
 
 interface Reproduction extends FailingVariant {
   /** How often it failed, if that has been counted. */
-  readonly count?: Pick<Tried, 'runs' | 'times'>;
+  readonly count?: FailureCount;
 }
 
 /** Resolves to undefined if the violation does not reproduce. */
@@ -83,10 +87,10 @@ export async function explainInexactRun(
       });
   assert(minimized.smallest, 'without a maximum size, every failing run may be the result');
   const smallest = await attempts.confirm(minimized.smallest);
-  const { directory, count } = smallest;
+  const { directory, count = { runs: 0, times: 0 } } = smallest;
   const run = attempts.focus(smallest.run);
   const steps = violationSentence(run, true);
-  const sentence = count?.runs ? `${steps} (in ${count.times} of ${plural(count.runs, 'run')})` : steps;
+  const sentence = count.runs > 0 ? `${steps} (${failureRateClause(count)})` : steps;
   const violation = mainViolation(run);
   const hasTriedEachFault = minimized.hasTriedEachFault && !attempts.wasCutShort;
   const faultNeed = violation && faultNeedText(run, violation, attempts.faultFree, hasTriedEachFault);
@@ -94,7 +98,7 @@ export async function explainInexactRun(
   // The finding has the workload, so that it also fails in other versions of the store, and all its clients: a few clients might
   // only reach nodes that reject them, and the finding could never be valid.
   await saveAnswer(answer, findingOfRun(run, attempts.recordFaults(smallest.schedule), options.config, true));
-  return { ...answer, smallest, isConfirmed: count?.runs !== 0 };
+  return { ...answer, smallest, cause: violationSteps(run, true), count };
 }
 
 /** Tries schedules for the search, and remembers what the reruns have shown. */

@@ -101,11 +101,13 @@ export function describeMisses(misses: readonly Rerun[]): string {
   return notable === undefined ? 'not reproduced' : outcomeText(notable);
 }
 
-/** Resolves to the arguments that repeat the run. Saves its faults in `directory` if they need a file. */
-export async function prepareRepeat(failure: FailingVariant, directory: string): Promise<readonly string[]> {
+/** Resolves to the arguments that repeat a run in real time, and saves its faults in `directory`. A simulated run is replayed instead. */
+export async function prepareRepeat(
+  failure: FailingVariant,
+  directory: string,
+): Promise<readonly string[] | undefined> {
   const { environment, seed } = failure.run.plan;
-  // In the simulator, a different command line produces a different run, so suggest a replay.
-  if (traitsOf(environment).isDeterministic) return ['replay', failure.directory];
+  if (traitsOf(environment).isDeterministic) return undefined;
   const faults = await saveRecording(directory, failure.recording);
   return [...toConfirmedArgv({ ...failure.config, faults }), '--seed', String(seed)];
 }
