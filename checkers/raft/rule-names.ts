@@ -60,6 +60,8 @@ export type Breach = {
   /** The log index that it is about. */
   readonly index?: number;
   readonly group?: string;
+  /** What a power loss had dropped before the restart that `fact` names, as a clause. */
+  readonly damage?: string;
   /** A majority of fewer members would explain it. */
   readonly fitsFewerMembers?: true;
   /** What the breach shows of the node's log, for its picture. */
@@ -72,7 +74,7 @@ export type Breach = {
 };
 
 /** One sentence with what happened, the rule, and its place in the paper. */
-export function breachSentence({ rule: name, fact, group }: Breach): string {
+export function breachSentence({ rule: name, fact, group, damage }: Breach): string {
   const { rule, section } = raftRules[name];
-  return `${group === undefined ? '' : `in group ${group}, `}${fact}, although ${rule} (Raft paper, ${section})`;
+  return `${group === undefined ? '' : `in group ${group}, `}${fact}, although ${rule} (Raft paper, ${section})${damage === undefined ? '' : `; ${damage}`}`;
 }

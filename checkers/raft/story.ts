@@ -3,6 +3,7 @@
 import type { RaftRecording } from './events.ts';
 import { type NodePicture, picturesOf } from './node-pictures.ts';
 import { type NodeView, NodeViews, unknownNode, withLast } from './node-views.ts';
+import type { PowerLoss } from './power-losses.ts';
 import type { Breach } from './rule-names.ts';
 import { Knowledge, undisturbed } from './rules/knowledge.ts';
 import { isPreVote } from './rules/votes.ts';
@@ -18,17 +19,23 @@ export interface Scene {
   /** What `from` does, as a verb phrase. */
   readonly text: string;
   readonly nodes: readonly NodePicture[];
+  /** It is neither the breach nor one of its causes. */
+  readonly isContext?: true;
 }
 
 const maxScenes = 12;
 
 /** The last scene is the breach. Before it come its causes, and the latest elections. */
-export function scenesOf({ events, source }: RaftRecording, breach: Breach): readonly Scene[] {
+export function scenesOf(
+  { events, source }: RaftRecording,
+  breach: Breach,
+  powerLosses: readonly PowerLoss[] = [],
+): readonly Scene[] {
   const stories = walk(
     events,
     (dialect, group) =>
       new Story(
-        new Knowledge(dialect, source, undisturbed),
+        new Knowledge(dialect, source, { ...undisturbed, powerLosses }),
         group === (breach.group ?? '') ? breach : undefined,
       ),
   );
@@ -37,7 +44,8 @@ export function scenesOf({ events, source }: RaftRecording, breach: Breach): rea
     if (needed.length === 0) return [];
     const turns = story
       .turningPoints()
-      .filter(({ number }) => number < breach.at && !needed.some((each) => each.number === number));
+      .filter(({ number }) => number < breach.at && !needed.some((each) => each.number === number))
+      .map((moment) => ({ ...moment, isContext: true as const }));
     return story.scenes([...needed, ...turns.slice(Math.max(0, turns.length - (maxScenes - needed.length)))]);
   });
 }
@@ -102,9 +110,16 @@ class Story {
       time: step.time,
       from: step.node,
       ...(step.kind === 'send' && { to: step.peer }),
-      text: stepText(step) + loss,
+      text: stepText(step) + loss + this.#powerLossText(step),
       views: new Map([...this.#nodes].map((node) => [node, this.#views.of(node)])),
     };
+  }
+
+  /** With a leading space; empty unless the step is a restart after a power loss. */
+  #powerLossText({ kind, node, number }: Step): string {
+    const loss = kind === 'start' ? this.#knowledge.powerLosses.findAfter(node, number - 1) : undefined;
+    if (loss === undefined) return '';
+    return ` after a power loss${loss.dropped === undefined ? '' : ` that dropped ${loss.dropped}`}`;
   }
 
   /** Draws the node as the breach shows it. `before` is the end of its log before that. */

@@ -279,20 +279,22 @@ async function printMinimized(
     ...(repeat === undefined ? [] : [`Repeat:  ${shellWords(['faultline', ...repeat])}`]),
     `Next:    ${await question.suggestNext(isLinked ? question.directory : directory)}`,
   ];
-  question.status.clear();
-  print(renderAnswer({ ...answer, heading: 'The smallest failing run:', footer }, outputWidth()));
+  printAnswer(question.status, { ...answer, heading: 'The smallest failing run:', footer });
 }
 
 function printOriginal({ run, directory, status }: Question, note: string, next: readonly string[]): void {
-  const answer = {
+  printAnswer(status, {
     heading: 'The original run:',
     ...violationSteps(run, false),
     notes: [note],
     evidence: exceptionParagraphs({ exceptions: exceptionsOf(run, false) }),
     footer: [reportLine(directory), ...next],
-  };
+  });
+}
+
+function printAnswer(status: StatusLine, answer: WhyAnswer): void {
   status.clear();
-  print(renderAnswer(answer, outputWidth()));
+  print(`\n${renderAnswer(answer, outputWidth())}`);
 }
 
 function reportLine(directory: string): string {

@@ -76,8 +76,9 @@ export class FloorRule {
     this.#knowledge.count(rule);
     if (term >= floor.term) return undefined;
     const again = step.message.term === floor.term ? ' as if that term were new' : '';
-    const fact = `${step.node} ${deedText(floor.step, floor.term)}, ${then(restart)} ${deedText(step, term)}${again}`;
-    return finding(rule, fact, [at, restart]);
+    const { between, ...damage } = this.#knowledge.describeSince(step.node, at);
+    const fact = `${step.node} ${deedText(floor.step, floor.term)}, ${between} ${deedText(step, term)}${again}`;
+    return { ...finding(rule, fact, [at, restart]), ...damage };
   }
 
   #checkCandidate(step: MessageStep<VoteRequest>): Finding | undefined {
@@ -163,15 +164,8 @@ export class FloorRule {
 
   #belowFloor(rule: Finding['rule'], { node }: Step, { entry, at }: LogFloor, what: string): Finding {
     const restart = this.#knowledge.restartAfter(node, at);
-    return finding(
-      rule,
-      `${node} had stored ${entryText(entry)}, ${then(restart)} ${what}`,
-      [at, restart],
-      entry.index,
-    );
+    const { between, ...damage } = this.#knowledge.describeSince(node, at);
+    const fact = `${node} had stored ${entryText(entry)}, ${between} ${what}`;
+    return { ...finding(rule, fact, [at, restart], entry.index), ...damage };
   }
-}
-
-function then(restart: number | undefined): string {
-  return restart === undefined ? 'and then' : 'restarted, and then';
 }

@@ -114,13 +114,14 @@ export class ElectionRules {
     const isInOrder = this.#knowledge.dialect.showsSentVotes;
     const restart = isInOrder ? this.#knowledge.restartAfter(voter, first.at) : undefined;
     const name = ({ candidate }: CastVote): string => (candidate === voter ? 'itself' : candidate);
-    const between = restart === undefined ? 'and then' : 'restarted, and then';
+    const { between, ...damage } = this.#knowledge.describeSince(voter, first.at);
     // A candidate's own vote shows only when it leads, so it may have come first.
     const votesText =
       !isInOrder || (restart === undefined && vote.candidate === voter)
         ? `voted both for ${name(vote)} and for ${name(first)}`
         : `voted for ${name(first)}, ${between} voted for ${name(vote)}`;
-    return finding('two-votes', `in term ${term}, ${voter} ${votesText}`, [first.at, restart]);
+    const found = finding('two-votes', `in term ${term}, ${voter} ${votesText}`, [first.at, restart]);
+    return restart === undefined ? found : { ...found, ...damage };
   }
 
   #beginReign(reign: Reign, at: number): Finding | undefined {

@@ -6,6 +6,7 @@ import { type Append, endOf, type Position, type RaftRecording } from '../events
 import { LogTree } from '../log-tree.ts';
 import { Majorities, type Mandate } from '../members/majorities.ts';
 import { asEndlessChange, type RequestedChange } from '../members/requested-change.ts';
+import { damageText, type PowerLoss, PowerLosses } from '../power-losses.ts';
 import type { Breach, RaftRuleName } from '../rule-names.ts';
 import { is, type MessageStep, type Step } from '../steps.ts';
 import { UnreadMessages } from './unread-messages.ts';
@@ -24,6 +25,8 @@ export interface Circumstances {
   readonly firstFaultAt: number;
   /** In order of time. */
   readonly commitSamples: readonly CommitSample[];
+  /** In order of time. */
+  readonly powerLosses?: readonly PowerLoss[];
 }
 
 export const undisturbed: Circumstances = {
@@ -50,7 +53,10 @@ export interface Reign extends Mandate {
   last: Position | undefined;
 }
 
-export type Finding = Pick<Breach, 'rule' | 'fact' | 'causes' | 'index' | 'fitsFewerMembers' | 'stated'>;
+export type Finding = Pick<
+  Breach,
+  'rule' | 'fact' | 'causes' | 'index' | 'fitsFewerMembers' | 'stated' | 'damage'
+>;
 
 /** Gets each step in order, after the knowledge has, and returns what it breaks. */
 export interface Rule {
@@ -77,6 +83,7 @@ export class Knowledge {
   readonly dialect: Dialect;
   readonly source: RaftRecording['source'];
   readonly circumstances: Circumstances;
+  readonly powerLosses: PowerLosses;
   readonly logs = new LogTree();
   readonly unread = new UnreadMessages();
   /** By term. A term has several only in a breach. */
@@ -99,6 +106,7 @@ export class Knowledge {
     this.dialect = dialect;
     this.source = source;
     this.circumstances = circumstances;
+    this.powerLosses = new PowerLosses(circumstances.powerLosses ?? [], source);
     const { requestedChanges, presumesVoters = false } = circumstances;
     const hasTimes = source === 'network' || requestedChanges.length === 0;
     this.#majorities = new Majorities(
@@ -120,6 +128,7 @@ export class Knowledge {
         this.doubts.set(`what ${step.node} had stored`, 'a fault may have destroyed it');
       }
       this.#startedAt.set(step.node, step.number);
+      this.powerLosses.learnStart(step);
       return;
     }
     const { kind, node, peer, message } = step;
@@ -272,5 +281,16 @@ export class Knowledge {
   restartAfter(node: string, number: number): number | undefined {
     const startedAt = this.#startedAt.get(node);
     return startedAt !== undefined && startedAt > number ? startedAt : undefined;
+  }
+
+  /** The words between the node's step `number` and its current one, with what a power loss has dropped meanwhile. */
+  describeSince(node: string, number: number): { readonly between: string } & Pick<Breach, 'damage'> {
+    if (this.restartAfter(node, number) === undefined) return { between: 'and then' };
+    const loss = this.powerLosses.findAfter(node, number);
+    if (loss === undefined) return { between: 'restarted, and then' };
+    return {
+      between: 'lost power, restarted, and then',
+      ...(loss.dropped !== undefined && { damage: damageText(loss.time, loss.dropped) }),
+    };
   }
 }

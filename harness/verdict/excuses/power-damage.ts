@@ -1,11 +1,27 @@
-// Names the files that a power loss damaged on a node that has not worked since. Pure.
+// Names the files that a power loss damaged on a node. Pure.
 
 import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { damageText, type PowerLoss } from '../../../checkers/raft/power-losses.ts';
 
 const maxLosses = 5;
 
-/** Such as `the power loss at 2.1 s had dropped bytes 0–9 of data/log`. `until` is in nanoseconds. */
+/** Each at the start of its call, since the node may be back before the call ends. */
+export function listPowerLosses(history: History): readonly PowerLoss[] {
+  return faultCalls(history)
+    .filter(({ f }) => f === 'power-off')
+    .flatMap(({ index, outcome }) =>
+      Object.entries(outcome.evidence.nodes ?? {})
+        .filter(([, { status }]) => status === 'applied')
+        .map(([node, { lost }]) => ({
+          node,
+          time: history.time(index),
+          ...(lost && { dropped: lossesText(lost) }),
+        })),
+    );
+}
+
+/** Undefined if the node has served since its last power loss. `until` is in nanoseconds. */
 export function powerDamage(history: History, node: string, until = Infinity): string | undefined {
   const last = faultCalls(history)
     .flatMap(({ completion, outcome }) => {
@@ -14,9 +30,11 @@ export function powerDamage(history: History, node: string, until = Infinity): s
     })
     .findLast(({ completion }) => history.time(completion) <= until);
   if (last === undefined || hasServed(history, node, last.completion, until)) return undefined;
-  const seconds = (history.time(last.completion) / 1e9).toFixed(1);
-  const more = last.lost.length > maxLosses ? ', and more' : '';
-  return `the power loss at ${seconds} s had dropped ${last.lost.slice(0, maxLosses).join(', ')}${more}`;
+  return damageText(history.time(last.completion), lossesText(last.lost));
+}
+
+function lossesText(lost: readonly string[]): string {
+  return `${lost.slice(0, maxLosses).join(', ')}${lost.length > maxLosses ? ', and more' : ''}`;
 }
 
 export function withPowerDamage(sentence: string, history: History, node: string, until?: number): string {

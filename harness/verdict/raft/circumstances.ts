@@ -9,6 +9,7 @@ import { hasPin } from '../../core/pinned-versions.ts';
 import { isSample, type StatusLine } from '../../facts/status-lines.ts';
 import { faultNames } from '../../nemesis/registry.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
+import { listPowerLosses } from '../excuses/power-damage.ts';
 import { requestedChangesOf } from './requested-changes.ts';
 
 export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine[] = []): Circumstances {
@@ -28,6 +29,7 @@ export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine
   const firstFault = timeline.calls.find(({ f }) => f !== 'phase' && !isWait(f));
   return {
     stateLostAt,
+    powerLosses: listPowerLosses(timeline.history),
     requestedChanges: requestedChangesOf(timeline.history, changeCalls, plan.nodes),
     presumesVoters: hasPin(plan.writtenFor, '0.10'),
     firstFaultAt: firstFault === undefined ? Infinity : timeOf(firstFault),

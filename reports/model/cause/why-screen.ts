@@ -6,7 +6,7 @@ import { asSentence } from '../violation/describe-violation.ts';
 import type { CauseSteps } from './cause-sentence.ts';
 import type { Paragraph } from './evidence-lines.ts';
 
-/** A terminal of 80 by 24, without the command and the next prompt. Every output has the same evidence, whatever its size. */
+/** A terminal of 80 by 24, without an empty line above and the next prompt. Every output has the same evidence, whatever its size. */
 const screen = { columns: 80, rows: 22 };
 /** The most telling paragraph has this many items even if the steps have filled the screen. */
 const minFirstItems = 2;
