@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Json } from '../json.ts';
 import { type Cluster, cluster, network } from './cluster.fixture.ts';
 import { recognize } from './reading/recognize.ts';
+import { type Breach, breachSentence } from './rule-names.ts';
 import { scenesOf } from './story.ts';
 
 /** n1 has given entry 2 only to n2, who then leads term 2 with the vote of n3. */
@@ -262,6 +263,38 @@ it('tells the votes and the restart before a second vote', () => {
     votedFor: ['n1', 'n2'],
     log: [{ term: 1, from: 1, to: 1 }],
   });
+});
+
+it.each([
+  ['n3', 'the rename of a to b', 'restarts after a power loss that dropped the rename of a to b'],
+  ['n3', undefined, 'restarts after a power loss'],
+  ['n1', 'the rename of a to b', 'restarts'],
+])('after a power loss of %s that dropped %s, the node that votes twice %s', (node, dropped, scene) => {
+  const c = cluster();
+  c.ask('n1', 'n3', 2, [1, 1]);
+  const powerLosses = [{ node, time: c.events.length, ...(dropped && { dropped }) }];
+  c.restart('n3');
+  c.ask('n2', 'n3', 2, [1, 1]);
+  const [breach] = c.findings({ powerLosses }).breaches as [Breach];
+  const isHit = node === 'n3';
+  expect(breach.fact).toBe(
+    `in term 2, n3 voted for n1, ${isHit ? 'lost power, ' : ''}restarted, and then voted for n2`,
+  );
+  expect(breach.damage).toBe(isHit && dropped ? `the power loss at 0.0 s had dropped ${dropped}` : undefined);
+  const scenes = scenesOf({ source: 'network', events: c.events }, breach, powerLosses);
+  expect(scenes.map(({ text }) => text)).toContain(scene);
+});
+
+it('blames no power loss that came before the first vote', () => {
+  const c = cluster();
+  const powerLosses = [{ node: 'n3', time: c.events.length, dropped: 'bytes 0–9 of log' }];
+  c.restart('n3');
+  c.ask('n1', 'n3', 2, [1, 1]);
+  c.restart('n3');
+  c.ask('n2', 'n3', 2, [1, 1]);
+  expect(c.findings({ powerLosses }).breaches.map(breachSentence)).toEqual([
+    expect.not.stringContaining('power'),
+  ]);
 });
 
 it('draws a follower without the entry that never reached it', () => {

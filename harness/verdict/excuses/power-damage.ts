@@ -1,14 +1,17 @@
 // Names the files that a power loss damaged on a node. Pure.
 
-import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
+import { type FaultCall, faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { damageText, type PowerLoss } from '../../../checkers/raft/power-losses.ts';
 
 const maxLosses = 5;
 
 /** Each at the start of its call, since the node may be back before the call ends. */
-export function listPowerLosses(history: History): readonly PowerLoss[] {
-  return faultCalls(history)
+export function listPowerLosses(
+  history: History,
+  calls: readonly FaultCall[] = faultCalls(history),
+): readonly PowerLoss[] {
+  return calls
     .filter(({ f }) => f === 'power-off')
     .flatMap(({ index, outcome }) =>
       Object.entries(outcome.evidence.nodes ?? {})

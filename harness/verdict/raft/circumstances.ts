@@ -29,7 +29,7 @@ export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine
   const firstFault = timeline.calls.find(({ f }) => f !== 'phase' && !isWait(f));
   return {
     stateLostAt,
-    powerLosses: listPowerLosses(timeline.history),
+    powerLosses: listPowerLosses(timeline.history, timeline.calls),
     requestedChanges: requestedChangesOf(timeline.history, changeCalls, plan.nodes),
     presumesVoters: hasPin(plan.writtenFor, '0.10'),
     firstFaultAt: firstFault === undefined ? Infinity : timeOf(firstFault),
