@@ -95,20 +95,18 @@ describe.skipIf(!canRun)('a store with an injected bug', { timeout: 900_000 }, (
     }
 
     const { stdout, stderr } = await start('why');
-    const [, , first = ''] = stdout
-      .trim()
-      .split('\n\n')
-      .filter((text) => !text.startsWith('The smaller run has other'));
+    const [, , first = ''] = stdout.trim().split('\n\n');
     expect(first.replaceAll('\n', ' '), stdout + stderr).toMatch(says);
     expect(first).toContain(` at ${line}\n`);
-    // The compiler has inlined this function, and it has returned before the reply to the read.
-    if (store === 'c' && bug === 'unsynced') expect(stdout).toContain('format_value at store.c');
     const report = await readFile(join(place.path, /^Report: +(\S+)/m.exec(stdout)?.[1] ?? ''), 'utf8');
     expect(/<section id="\w+".*?<\/section>/s.exec(report)?.[0]).toContain(line);
     expect(report).not.toContain('Possible causes');
-    await expectTrueClaims(place.path, /^Report: +(\S+)\/report/m.exec(stdout)?.[1] ?? '', bug);
+    // The compiler has inlined this function, and it has returned before the reply to the read.
+    if (store === 'c' && bug === 'unsynced') expect(report).toContain('format_value');
+    const minimized = /^Report: +(\S+)\/report/m.exec(stdout)?.[1] ?? '';
+    await expectTrueClaims(place.path, minimized, bug);
 
-    const debugged = await start(/^Debug: +(?:npx )?faultline (.*)/m.exec(stdout)?.[1] ?? '');
+    const debugged = await start(`replay ${minimized} --debug violation`);
     // Go's HTTP server sends a reply after the handler has returned.
     expect(debugged.stdout).toContain(
       bug === 'deposed-leader' ? 'http.(*response).finishRequest' : ` at ${line}\n`,

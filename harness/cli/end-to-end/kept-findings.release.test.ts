@@ -24,8 +24,9 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect(found.exitCode).toBe(exitCodes.violation);
 
   const why = await place.start('why', '--bisect');
-  const sentence = / cut (n\d) from n\d and n\d while \1 leads, .*read \w+ at \1: a stale read Without/;
+  const sentence = / Cut (n\d) from n\d and n\d while \1 leads\. .*Read \w+ at \1\. Result: a stale read\. /;
   expect(why.stdout.replace(/\s+/g, ' ')).toMatch(sentence);
+  expect(why.stdout).toMatch(/^Next: +(?:npx )?faultline keep$/m);
   expect(why.exitCode).toBe(exitCodes.violation);
   const run = /^Report: +(\S+)\/report\.html$/m.exec(why.stdout)?.[1] ?? '';
   // The partition causes it with any seed, so the window must contain the moment of the partition.
