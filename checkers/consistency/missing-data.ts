@@ -17,12 +17,12 @@ export function withMissingData(checker: string, result: CheckResult, history: H
 
 export function asMissing(violation: Counterexample): Counterexample {
   const { title, sentence } = violation;
-  if (title === undefined || !/^lost (?:write|element|append)$/.test(title)) return violation;
+  if (title === undefined || !/^lost (?:write|delete|element|append)$/.test(title)) return violation;
   const missing = title.replace('lost', 'missing');
   return { ...violation, title: missing, sentence: sentence.replace(title, missing) };
 }
 
 /** It goes by the sentence, since gates and campaigns store no counterexamples. A clause about the adapter may come first. */
 export function isOnlyMissing({ sentence }: Pick<Counterexample, 'sentence'>): boolean {
-  return /(?:^|; )missing (?:write|element|append)\b/.test(sentence);
+  return /(?:^|; )missing (?:write|delete|element|append)\b/.test(sentence);
 }

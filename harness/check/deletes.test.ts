@@ -126,3 +126,34 @@ it.each([7, 'alice'])('records of process %j with unknown time fields are reject
     /^refused: h:1: .*time fields start and end/,
   );
 });
+
+describe('a lost delete', () => {
+  const rowsOf = (key: string, ...calls: string[]): string[] => calls.map((call) => `0,${key},${call},ok`);
+  const lostDelete = (key: string) =>
+    rowsOf(key, 'write,1', 'delete,', 'read,1', 'read,1', 'cas,"[1,2]"', 'read,2');
+  const check = (rows: string[]) =>
+    checkText(
+      [
+        'process,key,f,value,type,start_ms,end_ms',
+        ...rows.map((row, at) => `${row},${200 * at},${200 * at + 1}`),
+      ].join('\n'),
+    );
+
+  it('is called a delete', async () => {
+    expect(await check(lostDelete('a'))).toMatch(/^INVALID: lost delete on key a: the deleted key came back/);
+  });
+
+  it.each([1, 8])('on %i keys is not the headline if a plain write is lost later', async (count) => {
+    const deletes = Array.from({ length: count }, (_, key) => lostDelete(`d${key}`)).flat();
+    const reads = Array.from({ length: 6 }, () => 'read,1');
+    const lostWrite = rowsOf(
+      'w',
+      'write,1',
+      'write,2',
+      ...reads.slice(4),
+      'cas,"[1,3]"',
+      ...reads.map(() => 'read,3'),
+    );
+    expect(await check([...deletes, ...lostWrite])).toMatch(/^INVALID: lost write on key w:/);
+  });
+});

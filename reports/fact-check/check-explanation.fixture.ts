@@ -161,7 +161,7 @@ function explanationOf(run: TestRun, found: Counterexample): string {
 function findProblems(text: string, key: string | undefined, evidence: Evidence, isKv: boolean): string[] {
   const [first = '', ...lines] = text.split('\n');
   // The forms for a loss claim only that no later read has the data, which also holds if it is missing.
-  const named = first.replace(/^missing (?=write|element|append)/, 'lost ');
+  const named = first.replace(/^missing (?=write|delete|element|append)/, 'lost ');
   const headline = key === undefined ? named : named.replace(` on key ${key}:`, ':');
   const check = (forms: readonly Form[], sentence: string, section: readonly string[] = []): string[] => {
     const verdict = checkSentence(forms, sentence, { ...evidence, section });

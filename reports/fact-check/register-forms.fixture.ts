@@ -121,7 +121,7 @@ const becauseSeen = pattern(/(?:, because (.+) had seen it)?/, ([, text], eviden
 });
 
 export const registerHeadlines: readonly Form[] = [
-  form`${oneOf('stale read', 'lost write')}: the deleted key came back when ${acted}, despite ${acknowledged}`(
+  form`${oneOf('stale read', 'lost delete')}: the deleted key came back when ${acted}, despite ${acknowledged}`(
     (evidence, kind, read, { call, isBefore }) =>
       call.f === 'delete' &&
       isBefore(read) &&
@@ -226,14 +226,16 @@ export const registerReasons: readonly Form[] = [
       precedes(culprit, witness) &&
       shown.some((call) => written(call) === stored),
   ),
-  form`the write took effect: ${operation} found ${value}`((evidence, witness, stored) => {
-    const sources = writersOf(evidence, stored, witness);
-    return (
-      observed(witness) === stored &&
-      sources.length === 1 &&
-      sources.every((call) => evidence.shown.includes(call))
-    );
-  }),
+  form`the ${oneOf('write', 'delete')} took effect: ${operation} found ${value}`(
+    (evidence, _change, witness, stored) => {
+      const sources = writersOf(evidence, stored, witness);
+      return (
+        observed(witness) === stored &&
+        sources.length === 1 &&
+        sources.every((call) => evidence.shown.includes(call))
+      );
+    },
+  ),
   form`${operations} still found ${value} after that ${oneOf('write', 'delete')}`(
     ({ calls, shown, culprit }, named, old, f) => {
       const write = shown.find((call) => call !== culprit && (call.f === 'delete') === (f === 'delete'));

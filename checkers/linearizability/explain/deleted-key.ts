@@ -33,7 +33,16 @@ export function missedChange(violation: Counterexample): 'write' | 'delete' {
   return missesDelete(violation) ? 'delete' : 'write';
 }
 
-function isDelete({ call }: Operation): boolean {
+/** Its shape is `lost-write` too. */
+export function isLostDelete(violation: Counterexample): boolean {
+  return violation.shape === 'lost-write' && missesDelete(violation);
+}
+
+export function isLostPlainWrite(violation: Counterexample): boolean {
+  return violation.shape === 'lost-write' && !missesDelete(violation);
+}
+
+export function isDelete({ call }: Operation): boolean {
   const states = casStates(call);
   return call.f === 'delete' || (states !== undefined && states[1] === undefined);
 }

@@ -2,6 +2,7 @@
 
 import type { Counterexample } from '../../counterexample.ts';
 import type { History } from '../../history/history.ts';
+import { isLostDelete } from './deleted-key.ts';
 import type { Proof } from './wrong-results.ts';
 
 /** Only its explanation tells a proof's kind, and each one reads all operations of its key. */
@@ -17,8 +18,11 @@ export function withEarliestFirst<State>(
   const [worst] = ranked;
   if (worst === undefined || worst.validIf !== undefined) return [...ranked];
   const endOf = ({ culprit }: Counterexample): number => history.partner(culprit);
-  const isAlike = ({ shape, formerShape, validIf }: Counterexample): boolean =>
-    shape === worst.shape && formerShape === worst.formerShape && validIf === undefined;
+  const isAlike = (other: Counterexample): boolean =>
+    other.shape === worst.shape &&
+    other.formerShape === worst.formerShape &&
+    other.validIf === undefined &&
+    isLostDelete(other) === isLostDelete(worst);
   let earliest = ranked.filter(isAlike).reduce((a, b) => (endOf(b) < endOf(a) ? b : a));
   for (const proof of proofs.slice(0, MAX_TRIED_PROOFS)) {
     const { completedAt } = proof.shrunk.culprit;

@@ -87,14 +87,15 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   const because = [whyOverwritten(input, newer)];
   const { isLost, foundBy, context = [], survivor } = fateOf(input, newer);
   const missedDelete = describeMissedDelete(input.history, newer, culprit);
+  const change = missedDelete === undefined ? 'write' : 'delete';
   if (isLost === true) {
     return {
       shape: 'lost-write',
-      title: 'lost write',
+      title: `lost ${change}`,
       happened: missedDelete ?? `${acted(culprit)}, and ${confirmed(input, newer, culprit)} is gone`,
       because: [
         ...because,
-        `${numbered(foundBy)} still found ${foundText(seenText(input))} after that ${missedDelete === undefined ? 'write' : 'delete'}`,
+        `${numbered(foundBy)} still found ${foundText(seenText(input))} after that ${change}`,
       ],
     };
   }
@@ -104,7 +105,7 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
     because.push(
       isBefore(culprit, witness)
         ? `the newer value was not lost: ${saw} later`
-        : `the write took effect: ${saw}`,
+        : `the ${change} took effect: ${saw}`,
     );
   }
   if (survivor !== undefined)

@@ -17,6 +17,7 @@ import type { Refusal } from '../shrink/refuted-answer.ts';
 import { type Shrunk, shrink } from '../shrink/shrink.ts';
 import type { Subhistory } from '../subhistory.ts';
 import { assumptionFor } from './assumptions.ts';
+import { isDelete, isLostDelete, isLostPlainWrite } from './deleted-key.ts';
 import { noun, observation, seconds } from './describe-operation.ts';
 import { withEarliestFirst } from './earliest.ts';
 import { explainMoves } from './explain-moves.ts';
@@ -39,7 +40,7 @@ const STALENESS_THRESHOLD_NS = 100e6;
 
 /**
  * Explains the keys with the stalest reads, then those with the shortest histories, which are the easiest to understand.
- * The result is sorted by severity: lost writes, other wrong values, then stale reads. Stale reads that happened during the
+ * The result is sorted by severity: lost writes, lost deletes, other wrong values, then stale reads. Stale reads that happened during the
  * same fault as the write they missed come first, followed by the stalest. That order decides the worst kind, whose earliest
  * violation then leads.
  */
@@ -72,7 +73,12 @@ export async function explainWorst<State>(
     .map(({ shown }) => shown);
   const proofs = wrongResults(invalidKeys, firstByKey, limit);
   return {
-    counterexamples: withEarliestFirst(history, ranked, proofs, explainProof),
+    counterexamples: withEarliestFirst(
+      history,
+      withPlainLossFirst(history, ranked, invalidKeys, limit, explainProof),
+      proofs,
+      explainProof,
+    ),
     wrongAnswers: firstAndLast(proofs),
   };
 
@@ -122,6 +128,28 @@ export async function explainWorst<State>(
   }
 }
 
+/** A lost delete suggests rarer causes than a lost write, so it leads only if no key has lost a plain write. */
+function withPlainLossFirst<State>(
+  history: History,
+  ranked: readonly Counterexample[],
+  invalidKeys: readonly { readonly subhistory: Subhistory<State> }[],
+  budget: Budget,
+  explainProof: (proof: Proof<State>) => Counterexample | undefined,
+): readonly Counterexample[] {
+  const [worst] = ranked;
+  if (worst === undefined || !isLostDelete(worst)) return ranked;
+  for (const { subhistory } of invalidKeys) {
+    const { model, key, size } = subhistory;
+    if (size > MAX_STALEST_READ_OPERATIONS || budget.giveUp(0) !== undefined) continue;
+    const input = { history, model, key, all: subhistory.operations() };
+    const shrunk = modelGuard(model, budget)(() => findLoss(input, budget, (write) => !isDelete(write)));
+    const found = shrunk && explainProof({ subhistory, shrunk });
+    if (found !== undefined && isLostPlainWrite(found))
+      return [found, ...ranked.filter((other) => other.key !== key || !isLostDelete(other))];
+  }
+  return ranked;
+}
+
 /** A lost write is no worse for being read again later, so the read that first showed a loss is the culprit. */
 function firstLoss(
   history: History,
@@ -130,7 +158,7 @@ function firstLoss(
 ): Counterexample {
   const endOf = ({ culprit }: Counterexample): number => history.partner(culprit);
   return others
-    .filter(({ shape }) => shape === loss.shape)
+    .filter((other) => other.shape === loss.shape && isLostDelete(other) === isLostDelete(loss))
     .reduce((first, other) => (endOf(other) < endOf(first) ? other : first), loss);
 }
 
@@ -154,6 +182,7 @@ function stalestReads<State>(
 function compareViolations(history: History, a: Counterexample, b: Counterexample): number {
   return (
     rank(a) - rank(b) ||
+    Number(isLostDelete(a)) - Number(isLostDelete(b)) ||
     compareReads(stalenessOf(history, a), stalenessOf(history, b)) ||
     a.operations.length - b.operations.length
   );

@@ -12,15 +12,17 @@ import { fateOf } from './write-fate.ts';
 /** Each try reads all operations of the key. This limits their total. */
 const MAX_OPERATIONS = 200_000;
 
-/** Tries the last read that missed each write, the latest first. */
+/** Tries the last read that missed each write, the latest first. `isWanted` limits the writes. */
 export function findLoss<State>(
   input: Omit<ExplanationInput<State>, 'shrunk'>,
   budget: Budget,
+  isWanted: (write: Operation) => boolean = () => true,
 ): Shrunk | undefined {
   // An object with its own explanations, such as a lock, has no lost writes.
   if (input.model.type?.explain !== undefined) return undefined;
   const lastMisses = new Map(missedWrites(input.model, input.all).map(({ newer, read }) => [newer, read]));
   const tried = [...lastMisses]
+    .filter(([newer]) => isWanted(newer))
     .sort(([, a], [, b]) => b.id - a.id)
     .slice(0, Math.ceil(MAX_OPERATIONS / input.all.length));
   for (const [newer, read] of tried) {

@@ -5,7 +5,7 @@ import { isOnlyMissing } from '../../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { invocationsOn } from '../../../checkers/history/operation-kinds.ts';
-import { missedChange } from '../../../checkers/linearizability/explain/deleted-key.ts';
+import { isLostDelete, missedChange } from '../../../checkers/linearizability/explain/deleted-key.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { keyText, valueText } from '../../text/operation-text.ts';
@@ -49,7 +49,8 @@ export function counterexampleTitle(violation: Counterexample): string {
   if (evidence?.kind === 'elements' && evidence.isDescribed === true && title !== undefined)
     return capitalized(title);
   const kind = isOnlyMissing(violation) ? shape.replace('lost', 'missing') : shape;
-  const name = shapeNames[shape] ?? capitalized(kind.replaceAll('-', ' '));
+  const noun = isLostDelete(violation) ? kind.replace('write', 'delete') : kind;
+  const name = shapeNames[shape] ?? capitalized(noun.replaceAll('-', ' '));
   return `${name}${key === undefined ? '' : ` on key ${keyText(key)}`}`;
 }
 

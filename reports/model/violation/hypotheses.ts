@@ -6,7 +6,11 @@ import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../../checkers/faults/node-faults.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../../checkers/known-violations.ts';
-import { missedChange, missesDelete } from '../../../checkers/linearizability/explain/deleted-key.ts';
+import {
+  isLostPlainWrite,
+  missedChange,
+  missesDelete,
+} from '../../../checkers/linearizability/explain/deleted-key.ts';
 import { operationRef } from '../../../checkers/operation-reference.ts';
 import { slowDiskFaults } from '../../../harness/facts/disk-faults.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
@@ -38,7 +42,7 @@ export function hypotheses(run: TestRun, counterexample: Counterexample, states:
   ];
 }
 
-/** A node that is cut off may just not have heard of the delete. */
+/** A node that is cut off may just not have heard of the delete, and a store that loses plain writes needs no other cause. */
 function causesOfReturn(
   run: TestRun,
   counterexample: Counterexample,
@@ -47,7 +51,9 @@ function causesOfReturn(
   const isCutOff = faults.some(
     ({ operation, fault }) => operation.id === counterexample.culprit && fault.kind === 'cut-off',
   );
-  if (!missesDelete(counterexample) || isCutOff || !mayHave('fault', run, counterexample)) return [];
+  const losesWrites = (run.result.counterexamples ?? []).some(isLostPlainWrite);
+  if (!missesDelete(counterexample) || isCutOff || losesWrites || !mayHave('fault', run, counterexample))
+    return [];
   return [
     'A node may have merged a snapshot into its state instead of replacing that state, or dropped a tombstone too early.',
   ];
