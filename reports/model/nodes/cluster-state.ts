@@ -7,7 +7,8 @@ import { list } from '../../../checkers/linearizability/explain/describe-operati
 import { groupBy } from '../../../harness/core/group-by.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { linksIn } from '../faults/fault-words.ts';
-import { type LeadSpan, timelinesOf } from './node-timelines.ts';
+import { findElectedLeader } from './elected-leader.ts';
+import { type LeadSpan, type NodeStrip, timelinesOf } from './node-timelines.ts';
 
 export interface NodeState {
   readonly node: string;
@@ -51,7 +52,9 @@ export function clusterAt(run: TestRun, time: number): ClusterState {
       node,
       process,
       // The last claim of a killed node stays on record until the next poll.
-      lead: leads.find(({ from, to }) => from <= time && time <= to && from >= (dead?.from ?? -Infinity)),
+      lead:
+        findUnpolledLead(run, { node, leads }, time) ??
+        leads.find(({ from, to }) => from <= time && time <= to && from >= (dead?.from ?? -Infinity)),
       cutTo: plan.nodes.filter((peer) => links.some(([from, to]) => from === node && to === peer)),
       faults: own
         .filter(
@@ -64,6 +67,25 @@ export function clusterAt(run: TestRun, time: number): ClusterState {
     ({ appliedIndex, healIndex }) => !isBefore(appliedIndex) || isBefore(healIndex),
   );
   return { nodes, changing: [...new Set(changing.map(({ fault }) => fault))] };
+}
+
+/** A leadership that Raft's messages show, that no poll has seen yet, and that no kill has ended. */
+function findUnpolledLead(
+  { history, plan, raftEvidence }: TestRun,
+  { node, leads }: Pick<NodeStrip, 'node' | 'leads'>,
+  time: number,
+): LeadSpan | undefined {
+  const elected = findElectedLeader(raftEvidence?.findings.overview, time);
+  if (elected?.node !== node) return undefined;
+  const { term, wonAt } = elected;
+  const isPolled = leads.some(
+    (lead) => !lead.isInferred && lead.from <= time && (lead.from >= wonAt || lead.term >= term),
+  );
+  const wasKilled = nodeFaults(history, plan.faults, plan.nodes, Infinity).some(
+    (fault) =>
+      fault.node === node && fault.kind === 'dead' && wonAt <= fault.struckAt && fault.struckAt <= time,
+  );
+  return isPolled || wasKilled ? undefined : { term, from: wonAt, to: time };
 }
 
 /** As pairs of a sender and a receiver. */
