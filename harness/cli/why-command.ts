@@ -54,11 +54,11 @@ import { print, printJson, printToStderr } from '../terminal/runnable-commands.t
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
+import { suggestKeep } from './arguments/keep-suggestion.ts';
 import { enterProject } from './arguments/results-directory.ts';
 import { type WhyArguments, whySyntax } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
-import { suggestKeep } from './keep-suggestion.ts';
 
 const maxReserveMs = 30_000;
 
@@ -161,7 +161,7 @@ async function minimize(given: Arguments): Promise<WhyResult> {
       : `${stopText(interruption.signal.aborted)} before these steps could be confirmed.`;
   const notes = [rate, answer.faultNeed ?? []].flat();
   const shown = await collectParagraphs(answer, evidence);
-  const repeat = await prepareRepeat(answer.smallest, join(directory, 'smallest'));
+  const repeat = isExact ? undefined : await prepareRepeat(answer.smallest, join(directory, 'smallest'));
   await printMinimized(question, answer.directory, { ...answer.cause, notes, evidence: shown }, repeat);
   return minimizedResult(answer.sentence, answer.directory);
 }

@@ -31,11 +31,11 @@ function opsOf(step: Step, i: number): NewOp[] {
       { type: 'info', process: 'nemesis', f, time: end, value: { status: 'applied', ...outcome } },
     ];
   }
-  const [node = '', f = '', key = '', text = ''] = step.split(' ');
-  const [call, value] = [{ process: i, node, f, key }, JSON.parse(text) as Json];
+  const [node = '', f = '', key = '', text] = step.split(' ');
+  const [call, value] = [{ process: i, node, f, key }, text === undefined ? {} : { value: JSON.parse(text) as Json }];
   return [
-    { ...call, type: 'invoke', time, ...(f !== 'read' && { value }) },
-    { ...call, type: 'ok', time: end, value },
+    { ...call, type: 'invoke', time, ...(f !== 'read' && value) },
+    { ...call, type: 'ok', time: end, ...value },
   ];
 }
 

@@ -7,6 +7,7 @@ import { faultDescriptions } from '../../../harness/nemesis/registry.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { markdownReport } from '../../files/markdown.ts';
 import { htmlReport } from '../../html/html-report.ts';
+import { kill, scriptedRun, start } from '../../testdata/scripted-run.ts';
 import { ms, second } from '../../testdata/synthetic-ops.ts';
 import { runOf, staleRun } from '../../testdata/synthetic-run.ts';
 import { explanationText, verdictText } from '../verdict/verdict-text.ts';
@@ -333,4 +334,17 @@ describe('a missed write after kills', () => {
 it('blames no restart on a fault that hits only links, or pauses a process', () => {
   const faults = faultDescriptions.filter((fault) => hitsOnlyLinks(fault) || fault.effect === 'pauses');
   expect(withoutRestart).toEqual(expect.arrayContaining(faults.map(({ band }) => band.name)));
+});
+
+it('blames a snapshot for a lost delete only if no plain write was lost', async () => {
+  const guessesWith = async (...others: string[]): Promise<string> => {
+    const lost = ['n1 write x 1', 'n1 delete x', kill('n1'), start('n1'), 'n1 read x 1', 'n1 read x 1'];
+    const run = await scriptedRun([...lost, 'n1 cas x [1,5]', ...others]);
+    const found = run.result.counterexamples?.find(({ key }) => key === 'x');
+    return JSON.stringify(found && violationSections(found, run));
+  };
+  expect(await guessesWith()).toContain('merged a snapshot');
+  const guesses = await guessesWith('n1 write y 1', 'n1 write y 2', 'n1 read y 1', 'n1 cas y [1,5]');
+  expect(guesses).toContain('Faults from the delete on');
+  expect(guesses).not.toContain('snapshot');
 });

@@ -101,13 +101,11 @@ export function describeMisses(misses: readonly Rerun[]): string {
   return notable === undefined ? 'not reproduced' : outcomeText(notable);
 }
 
-/** Resolves to the arguments that repeat a run in real time, and saves its faults in `directory`. A simulated run is replayed instead. */
-export async function prepareRepeat(
-  failure: FailingVariant,
-  directory: string,
-): Promise<readonly string[] | undefined> {
+/** Resolves to the arguments that repeat the run. Saves its faults in `directory` if they need a file. */
+export async function prepareRepeat(failure: FailingVariant, directory: string): Promise<readonly string[]> {
   const { environment, seed } = failure.run.plan;
-  if (traitsOf(environment).isDeterministic) return undefined;
+  // In the simulator, a different command line produces a different run, so suggest a replay.
+  if (traitsOf(environment).isDeterministic) return ['replay', failure.directory];
   const faults = await saveRecording(directory, failure.recording);
   return [...toConfirmedArgv({ ...failure.config, faults }), '--seed', String(seed)];
 }

@@ -1,9 +1,9 @@
 // The shortest `faultline keep` command that saves the violation which `why` has followed.
 
 import { realpath } from 'node:fs/promises';
-import { isSeriesDirectory, seriesResult } from '../campaigns/gate/gate-results.ts';
-import { shellWords } from '../core/process/shell-words.ts';
-import { chosenResult } from './arguments/chosen-run.ts';
+import { isSeriesDirectory, seriesResult } from '../../campaigns/gate/gate-results.ts';
+import { shellWords } from '../../core/process/shell-words.ts';
+import { chosenResult } from './chosen-run.ts';
 
 interface KeepFlags {
   readonly out?: string | undefined;
