@@ -28,6 +28,8 @@ const slowPartitions = ['--time-limit', '60s', '--nemesis-interval', '15s', '--r
 const fromOldValue = [
   'lost write',
   'missing write',
+  'lost delete',
+  'missing delete',
   'stale read',
   'reads going backwards',
   'reads disagree',
