@@ -2,6 +2,7 @@
 
 import { HeapGuard, heapLimitBytes } from './budget/heap-limit.ts';
 import { MemoryMonitor } from './budget/measure-memory.ts';
+import type { CheckedCount } from './checked-count.ts';
 import type { Checklist } from './checklist.ts';
 import type { ConsistencyReport } from './consistency-report.ts';
 import type { Counterexample, WrongAnswer } from './counterexample.ts';
@@ -85,6 +86,11 @@ export interface CheckResult {
    * @internal
    */
   readonly afterFailedReads?: { readonly unchecked: number; readonly acknowledged: number };
+  /**
+   * Set if the summary of a valid result counts its operations.
+   * @internal
+   */
+  readonly checkedCount?: CheckedCount;
   /**
    * What a valid result rests on, if that is not the history's operations.
    * @internal

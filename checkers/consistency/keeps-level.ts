@@ -1,5 +1,6 @@
 // The checker for systems that guarantee less than linearizability.
 
+import { checkedCountOf } from '../checked-count.ts';
 import { type Budget, type Checker, type CheckResult, withCaveat } from '../checker.ts';
 import { countWrites } from '../evidence/count-writes.ts';
 import { requireEvidence } from '../evidence/evidence.ts';
@@ -17,7 +18,6 @@ import { isLinearizable } from '../linearizability/check.ts';
 import { withoutNilReads } from '../linearizability/explain/nil-reads.ts';
 import { objectChecker } from '../objects/object-checker.ts';
 import { modelNamed } from '../objects/registry.ts';
-import { plural } from '../plural.ts';
 import { checkGuarantees } from './check-guarantees.ts';
 import { convergedObjects } from './converged-objects.ts';
 import { describeDisagreement } from './disagreeing-nodes.ts';
@@ -118,9 +118,11 @@ function checkLevel(
   const decided = found === 'unknown' ? {} : { [level]: { verdict: found === 'holds' ? found : 'broken' } };
   const details = { guarantees: { ...guarantees, ...decided } as unknown as Json };
   if (found === 'holds') {
+    const checkedCount = checkedCountOf(size);
     return {
       validity: 'valid',
-      summary: `${guaranteeNames[level]} holds: ${plural(size, 'operation')} checked`,
+      summary: `${guaranteeNames[level]} holds${checkedCount.clause}`,
+      checkedCount,
       claim: `provides ${guaranteeNames[level]}`,
       details,
     };

@@ -4,6 +4,7 @@
 // any number of stale reads, so those are listed, and are no evidence.
 
 import { BudgetError, checkpointOf } from '../budget/checkpoint.ts';
+import { checkedCountOf } from '../checked-count.ts';
 import { type Budget, type CheckResult, type GaveUp, withCaveat } from '../checker.ts';
 import { countWrites } from '../evidence/count-writes.ts';
 import { objectCalls } from '../evidence/object-calls.ts';
@@ -74,8 +75,15 @@ export function checkReadAfterWrite(
   const [worst] = counterexamples;
   const details = { operations };
   if (worst !== undefined) return { validity: 'invalid', summary: worst.sentence, details, counterexamples };
-  const summary = `${name} holds: ${plural(operations, 'operation')} checked`;
-  const result: CheckResult = { validity: 'valid', summary, claim: `provides ${name}`, details };
+  const checkedCount = checkedCountOf(operations);
+  const summary = `${name} holds${checkedCount.clause}`;
+  const result: CheckResult = {
+    validity: 'valid',
+    summary,
+    checkedCount,
+    claim: `provides ${name}`,
+    details,
+  };
   return overtaken.length === 0 ? result : { ...result, overtaken };
 }
 

@@ -1,5 +1,6 @@
 // Combines the verdicts of all keys into one result: the worst verdict, a summary and statistics.
 
+import { checkedCountOf } from '../checked-count.ts';
 import {
   type Budget,
   type CheckResult,
@@ -42,22 +43,29 @@ export function summarize(checked: Checked): CheckResult {
   const lacks = validity === 'unknown' ? lacksOf(checked) : [];
   return {
     validity,
-    summary: sentence(validity, checked),
+    ...(validity === 'valid' ? summarizeValid(checked) : { summary: sentence(validity, checked) }),
     details: details(checked),
     ...(lacks.length > 0 ? { lacks } : {}),
     ...(counterexamples.length > 0 ? { counterexamples } : {}),
   };
 }
 
-function sentence(validity: Validity, checked: Checked): string {
-  const { verdicts, operations, counterexamples, succeeded } = checked;
+function summarizeValid({ verdicts, operations }: Checked): Pick<CheckResult, 'summary' | 'checkedCount'> {
+  if (verdicts.every(({ subhistory }) => subhistory.key === undefined)) {
+    const checkedCount = checkedCountOf(operations);
+    return { summary: `linearizable${checkedCount.clause}`, checkedCount };
+  }
+  const clause = `, ${plural(operations, 'operation')}`;
+  return {
+    summary: `linearizable: ${plural(verdicts.length, 'key')}${clause} checked`,
+    checkedCount: { operations, clause },
+  };
+}
+
+function sentence(validity: Exclude<Validity, 'valid'>, checked: Checked): string {
+  const { verdicts, counterexamples, succeeded } = checked;
   const invalid = verdicts.filter(({ decision }) => decision.validity === 'invalid');
   switch (validity) {
-    case 'valid': {
-      const isKeyed = verdicts.some(({ subhistory }) => subhistory.key !== undefined);
-      const keys = isKeyed ? `${plural(verdicts.length, 'key')}, ` : '';
-      return `linearizable: ${keys}${plural(operations, 'operation')} checked`;
-    }
     case 'unknown':
       return succeeded || verdicts.some(({ decision }) => decision.validity === 'unknown')
         ? describeUndecided(verdicts, checked.budget)

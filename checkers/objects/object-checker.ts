@@ -2,6 +2,7 @@
 // analysis. This file splits the history by key, runs the analysis on each key, and merges the results.
 
 import { setImmediate } from 'node:timers/promises';
+import { checkedCountOf } from '../checked-count.ts';
 import type { Budget, Checker, CheckResult, GaveUp, RecordingFacts, UnknownReason } from '../checker.ts';
 import type { Counterexample, ElementFault, ViolationEvidence, ViolationShape } from '../counterexample.ts';
 import { requireEvidence, type WriteCounts } from '../evidence/evidence.ts';
@@ -266,16 +267,21 @@ function resultOf(
   // An allowed finding contradicts the guarantee, so the summary must not claim it.
   const guarantee = typeof promise === 'string' ? promise : promise(total);
   const shown = counted.length === 0 ? guarantee : `only allowed anomalies (${list(counted)})`;
-  return { validity: 'valid', summary: `${shown}: ${extentOf(all)}`, details };
+  const checked = all.flatMap(({ object, undecided }) => (undecided === undefined ? [object] : []));
+  const checkedCount = checkedCountOf(countCalls(checked));
+  return {
+    validity: 'valid',
+    summary: shown + checkedCount.clause + uncheckedClause(all),
+    checkedCount,
+    details,
+  };
 }
 
-/** How much of the history was checked, and why the rest was not. */
-function extentOf(all: readonly Analysed[]): string {
-  const checked = all.flatMap(({ object, undecided }) => (undecided === undefined ? [object] : []));
+/** Why some keys were not checked. Empty if all were. */
+function uncheckedClause(all: readonly Analysed[]): string {
   const reasons = all.flatMap(({ undecided }) => undecided ?? []);
-  const extent = `${plural(countCalls(checked), 'operation')} checked`;
-  if (reasons.length === 0) return extent;
-  return `${extent}; not checked: ${plural(reasons.length, 'key')} on which ${[...new Set(reasons)].join(' or ')}`;
+  if (reasons.length === 0) return '';
+  return `; not checked: ${plural(reasons.length, 'key')} on which ${[...new Set(reasons)].join(' or ')}`;
 }
 
 function inMilliseconds(nanos: readonly number[]): { readonly [quantile: string]: number } {

@@ -44,7 +44,7 @@ function reasonOf(conclusion: Conclusion, checklist: Checklist, ending: Ending):
   const { result, partial, endedEarly } = ending;
   switch (conclusion) {
     case 'valid':
-      return ending.plan === undefined ? workloadSummary(result) : validClaim(ending.plan, result);
+      return ending.plan === undefined ? workloadResult(result).summary : validClaim(ending.plan, result);
     case 'violation':
       return [
         result.summary,
@@ -90,12 +90,18 @@ function whyUnknown(checklist: Checklist, ending: Ending): string {
   if (stall?.validity === 'unknown') return stall.summary;
   if (result.validity !== 'valid') return result.summary;
   if (ofRun === undefined) return openDetails(checklist).join('; ');
-  return partial ? ofRun : `${ofRun}: ${workloadSummary(result)}`;
+  return partial ? ofRun : `${ofRun}: ${workloadResult(result).summary}`;
 }
 
 /** The workload's own checker comes first. */
-export function workloadSummary(result: CheckResult): string {
-  return Object.values(result.parts ?? {})[0]?.summary ?? result.summary;
+export function workloadResult(result: CheckResult): CheckResult {
+  return Object.values(result.parts ?? {})[0] ?? result;
+}
+
+/** Without the checker's count of operations, which would read as a second total beside the run's. */
+export function uncountedSummary(result: CheckResult): string {
+  const { summary, checkedCount } = workloadResult(result);
+  return checkedCount === undefined ? summary : summary.replace(checkedCount.clause, '');
 }
 
 function circumstances(conclusion: Conclusion, { operations, plan }: Ending): string {

@@ -15,7 +15,7 @@ import { type Answers, questionNames } from '../../readings/questions.ts';
 import { violationsBehind } from './behind-known.ts';
 import { countKvWrites } from './count-writes.ts';
 import { type Decision, decide } from './decide.ts';
-import { countedKinds, countsOf, validSummary, whyInconclusive } from './kv-summary.ts';
+import { countedKinds, countsOf, summarizeValid, whyInconclusive } from './kv-summary.ts';
 import { kvClause, operationAt } from './kv-text.ts';
 import { findLostWrite } from './lost-writes.ts';
 import { FormError } from './reading/members.ts';
@@ -121,8 +121,8 @@ function resultOf(
   }
   const open = whyInconclusive(recording, counts, found, allow);
   if (open !== undefined) return { validity: 'unknown', summary: open.summary, details, lacks: [open.lack] };
-  const summary = validSummary(recording, decision.checked, counts, found, allow);
-  return requireEvidence({ validity: 'valid', summary, details }, () => countKvWrites(recording));
+  const summarized = summarizeValid(recording, decision.checked, counts, found, allow);
+  return requireEvidence({ validity: 'valid', ...summarized, details }, () => countKvWrites(recording));
 }
 
 function gaveUp(cause: NonNullable<ReturnType<Budget['giveUp']>>, budget: Budget): CheckResult {

@@ -1,6 +1,7 @@
 // What a history without violations has shown, and what it has not.
 
-import type { UnknownReason } from '../../checker.ts';
+import { checkedCountOf } from '../../checked-count.ts';
+import type { CheckResult, UnknownReason } from '../../checker.ts';
 import { faultCalls } from '../../faults/fault-spans.ts';
 import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
 import { groupedDigits } from '../../grouped-digits.ts';
@@ -58,13 +59,13 @@ export function whyInconclusive(
 }
 
 /** `checked`: the history that has a witness, after `allow` has weakened it. */
-export function validSummary(
+export function summarizeValid(
   recording: Recording,
   checked: KvHistory,
   counts: Counts,
   found: Findings,
   allow: readonly string[],
-): string {
+): Pick<CheckResult, 'summary' | 'checkedCount'> {
   const { gets, lists, events, watches } = counts;
   const allowed = countedKinds(found);
   const isWeakened = allow.length > 0;
@@ -87,7 +88,9 @@ export function validSummary(
     ? `each key is linearizable; ${shown.length === 0 ? 'no read was stale' : list(shown)}`
     : `${allowed.length > 0 ? `only allowed anomalies (${list(allowed)})` : `no anomalies other than the allowed kinds (${list(allow)})`}${delivered}`;
   const gaps = uncheckedParts(recording, checked);
-  return `${claim}: ${plural(recording.operations, 'operation')} checked${gaps.length === 0 ? '' : `; not checked: ${list(gaps)}`}`;
+  const checkedCount = checkedCountOf(recording.operations);
+  const unchecked = gaps.length === 0 ? '' : `; not checked: ${list(gaps)}`;
+  return { summary: claim + checkedCount.clause + unchecked, checkedCount };
 }
 
 function uncheckedParts(recording: Recording, checked: KvHistory): string[] {

@@ -15,7 +15,7 @@ export function operationTables(view: RunView): Html {
   if (facts.operations === 0) return html`<p>No operation was recorded.</p>`;
   const unchecked = uncheckedText(view.run);
   return html`${functionTable(view)}
-${unchecked === undefined ? undefined : html`<p class="quiet">${unchecked}</p>`}
+${unchecked === undefined ? undefined : html`<p class="quiet">${prose(unchecked)}</p>`}
 ${facts.errors.length === 0 ? undefined : errorTable(view)}`;
 }
 

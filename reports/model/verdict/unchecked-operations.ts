@@ -1,9 +1,10 @@
-// Explains what failed operations have left unchecked.
+// Says how many operations were checked, and why the others were not.
 
 import { failedReadsText } from '../../../checkers/evidence/evidence.ts';
 import { isJsonObject } from '../../../checkers/json.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
+import { workloadResult } from '../../../harness/verdict/conclude.ts';
 import { countText } from '../../text/safe-text.ts';
 import { runFacts } from '../operations/run-facts.ts';
 import { asSentence } from '../violation/describe-violation.ts';
@@ -15,20 +16,25 @@ export function uncheckedText(run: TestRun): string | undefined {
   const unread = Object.values(result.parts ?? {})
     .flatMap((part) => failedReadsText(part) ?? [])
     .filter((clause) => !verdict.sentence.includes(clause));
-  const sentences = [rejectedText(run) ?? [], unread.map(asSentence)].flat();
+  const { summary, checkedCount } = workloadResult(result);
+  const counted = checkedCount === undefined || verdict.sentence.includes(summary) ? [] : asSentence(summary);
+  const sentences = [counted, rejectedText(run) ?? [], unread.map(asSentence)].flat();
   return sentences.length === 0 ? undefined : sentences.join(' ');
 }
 
-/** Why the verdict counts fewer operations than the run recorded. Undefined if failed ones do not account for the difference. */
+/** Why the checker counts fewer operations than the run recorded. */
 function rejectedText({ result, history }: TestRun): string | undefined {
-  // The workload's own checker comes first.
-  const { details } = Object.values(result.parts ?? {})[0] ?? result;
-  const { operations: checked, keys } = isJsonObject(details) ? details : {};
+  const { details, checkedCount } = workloadResult(result);
+  // A result that was read from results.json has only its details.
+  const { operations, keys } = isJsonObject(details) ? details : {};
+  const checked = checkedCount?.operations ?? operations;
   if (typeof checked !== 'number') return undefined;
   const facts = runFacts(history);
   const rejected = facts.operations - checked;
-  if (rejected <= 0 || rejected > facts.outcomes.fail) return undefined;
+  if (rejected <= 0) return undefined;
   const mismatches = facts.outcomes.fail - rejected;
+  if (mismatches < 0)
+    return `Of the ${plural(facts.operations, 'operation')}, ${countText(facts.outcomes.fail)} failed, and this check does not cover at least ${plural(-mismatches, 'other')}.`;
   const idleKeys =
     isJsonObject(keys) && typeof keys['total'] === 'number' ? facts.byKey.length - keys['total'] : 0;
   return [

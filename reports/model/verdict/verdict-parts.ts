@@ -4,7 +4,7 @@ import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { textsAt } from '../../../checkers/remark.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { workloadSummary } from '../../../harness/verdict/conclude.ts';
+import { uncountedSummary, workloadResult } from '../../../harness/verdict/conclude.ts';
 import { levelOf } from '../../../harness/verdict/excuses/excuses.ts';
 import { raftCheck } from '../../../harness/verdict/signatures.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
@@ -27,10 +27,10 @@ export type Part = string | { readonly title: string; readonly lines: readonly s
 
 /** What stands behind the headline of a valid run. The verdict of a file says that itself. */
 export function checkedLine(run: TestRun): string | undefined {
-  const summary = workloadSummary(run.result);
+  const { summary } = workloadResult(run.result);
   const { conclusion, sentence } = run.verdict;
   return conclusion === 'valid' && !isImported(run) && !sentence.includes(summary)
-    ? lineOf(summary)
+    ? lineOf(uncountedSummary(run.result))
     : undefined;
 }
 
