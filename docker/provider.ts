@@ -64,8 +64,7 @@ function refuseImpossibleClock({ needs, software }: Wanted, engines: readonly En
 }
 
 async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> {
-  const { nodes, signal } = wanted;
-  const note = wanted.note ?? (() => {});
+  const { nodes, signal, note = () => {}, onStep = note } = wanted;
   validateNodes(nodes);
   throwIfAborted(signal);
   const { engines, engineOf } = await openHosts(options.engines, nodes);
@@ -81,7 +80,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   const images = await prepareImages(engines, {
     software,
     ...defined({ base: options.baseImage }),
-    note,
+    note: onStep,
     signal,
   });
   stopwatch.lap('images');
@@ -154,7 +153,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     environment.missing = whyNoPower === undefined ? missing : new Map([...missing, ['power', whyNoPower]]);
     stopwatch.lap('nodes');
     throwIfAborted(signal);
-    note(`Docker: ${stopwatch.text()}`);
+    onStep(`Docker: ${stopwatch.text()}`);
     return environment;
   } catch (error) {
     await environment[Symbol.asyncDispose]().catch((failure: unknown) => {

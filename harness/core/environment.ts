@@ -30,6 +30,8 @@ export interface UnexpectedExit extends api.UnexpectedExit {
 
 export interface EnvironmentOptions extends Omit<api.EnvironmentOptions, 'onExcusedExit'> {
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
+  /** Gets the progress of a slow start. A terminal does not keep it. If absent, that progress goes to `note`. */
+  readonly onStep?: (text: string) => void;
   /** The node to which each of these ports of localhost leads, from every node. */
   readonly localhostRoutes?: ReadonlyMap<number, NodeName>;
 }

@@ -23,6 +23,8 @@ export class OperationCounts {
   readonly ended = { ok: 0, fail: 0, info: 0 };
   /** The run's own time at its latest operation. */
   seconds = 0;
+  /** An injection has yet to complete. Its event may then get a time before `seconds`. */
+  isInjecting = false;
   /** The latest calls of the nemesis with their times, newest first. */
   readonly calls: string[] = [];
   readonly #bands: readonly FaultBand[];
@@ -56,6 +58,8 @@ export class OperationCounts {
   }
 
   #addNemesis({ f, type, value, time }: Op): NemesisEvent | undefined {
+    const isInjection = this.#bands.some(({ from }) => from.includes(f));
+    this.isInjecting = isInjection && type === 'invoke';
     if (type === 'invoke') {
       this.#healsOnly = Array.isArray(value) ? (value as readonly Json[]) : undefined;
       this.#invokedAt = time;
@@ -93,7 +97,6 @@ export class OperationCounts {
         status !== 'failed',
       );
     const text = [f.replace(/^start-/, ''), status === 'applied' ? '' : status, subject];
-    const isInjection = this.#bands.some(({ from }) => from.includes(f));
     // A kill may wait for its moment, and has not struck while its nodes still answer.
     const struckAt = Math.max(
       this.#invokedAt + (typeof waitedMs === 'number' ? waitedMs * 1e6 : 0),

@@ -1,3 +1,4 @@
+import { PassThrough } from 'node:stream';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { addedField } from '../../checkers/history/added-calls.ts';
 import { History } from '../../checkers/history/history.ts';
@@ -6,6 +7,7 @@ import type { Json } from '../../checkers/json.ts';
 import { planTest } from '../plan/plan-test.ts';
 import { logSimulatedFaults, progress } from './progress.ts';
 import { RunStatus } from './run-status.ts';
+import { eraseLine } from './terminal.ts';
 
 const nemesis = ['partition', 'kill', 'pause', 'clock', 'long-delay', 'disk-read-only', 'duplicate', 'power'];
 const { summary } = planTest({ workload: 'register', environment: 'sim', nemesis, seed: 1 });
@@ -68,6 +70,27 @@ describe('the live line', () => {
   });
 });
 
+it('shows the steps of a start in the live line, and keeps only the notes', () => {
+  vi.stubEnv('CI', '').stubEnv('TERM', 'xterm');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  let text = '';
+  const stream = Object.assign(new PassThrough(), { isTTY: true, write: (chunk: string) => (text += chunk) });
+  const display = progress(summary, stream as unknown as NodeJS.WriteStream, false);
+  const screen = (): string[] =>
+    text
+      .split('\n')
+      .slice(1)
+      .map((line) => line.split(eraseLine).at(-1) ?? '');
+  display.stage?.('environment up');
+  display.onStep?.('building the image');
+  expect(screen()).toEqual(['building the image']);
+  display.note?.('n1 crashed');
+  display.stage?.('system up');
+  expect(screen()).toEqual(['n1 crashed', 'starting nodes …']);
+  display.end();
+  expect(screen()).toEqual(['n1 crashed', '']);
+});
+
 describe('a log', () => {
   function logOf(environment: string, ops: readonly Op[]): string {
     let text = '';
@@ -92,6 +115,25 @@ describe('a log', () => {
     const invoked = (seconds: number, { f }: Op) => op(seconds, { process: 'nemesis', type: 'invoke', f });
     const log = logOf('local', [invoked(6, kill), kill, invoked(8, heal), heal]);
     expect(log.split('\n').slice(1)).toEqual(['   6.0 s  kill n2', '   9.0 s  healed kill n2', '']);
+  });
+
+  it('gives no time to the totals during a slow injection, whose own time is earlier', () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const lines: string[] = [];
+    const stream = { write: (line: string) => lines.push(line.trim()) } as unknown as NodeJS.WriteStream;
+    const display = progress({ ...summary, environment: 'local' }, stream, false);
+    const kill = fault(20, 'kill', ['n2']);
+    display.op?.(op(8, { process: 'nemesis', type: 'invoke', f: kill.f }));
+    display.op?.(read(15));
+    vi.advanceTimersByTime(10_000);
+    for (const each of [kill, read(21)]) display.op?.(each);
+    display.end();
+    expect(lines.filter((line) => /in flight|kill n2/.test(line))).toEqual([
+      'so far: 0 ok, 0 failed, 0 unknown, 0/s, 1 in flight',
+      '8.0 s  kill n2',
+      '21.0 s  0 ok, 0 failed, 0 unknown, 0/s, 2 in flight',
+    ]);
   });
 
   it('names the fault that a heal ends', () => {

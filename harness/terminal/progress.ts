@@ -116,8 +116,8 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
     if (counts.operations === 0 || totals === lastTotals) return;
     lastTotals = totals;
     const phase = status.isClosing ? ` · ${status.activity}` : '';
-    // The faults of such a run are logged after it, so a time in the same column would seem to go back.
-    write(isInside ? `so far: ${totals}` : logLine(totals + phase, counts.seconds));
+    // If a fault with an earlier time is yet to be logged, a time in the same column would seem to go back.
+    write(isInside || counts.isInjecting ? `so far: ${totals}` : logLine(totals + phase, counts.seconds));
   };
   const sayEvent = isVerbose
     ? ({ text, seconds }: NemesisEvent) => write(logLine(text, seconds))
@@ -186,9 +186,10 @@ function liveProgress(plan: PlanSummary, stream: NodeJS.WriteStream): Progress {
   const status = new RunStatus(plan, isSimulated({ plan }));
   const line = new StatusLine(stream);
   const errors = new StartErrors();
+  let step: string | undefined;
   const draw = () => {
     const error = status.stage === 'system up' ? errors.shown : undefined;
-    line.show(error === undefined ? status.line(line.width) : `still starting: ${error}`);
+    line.show(error === undefined ? (step ?? status.line(line.width)) : `still starting: ${error}`);
   };
   stream.write(`${styleText('bold', heading(plan), { stream })}\n`);
   const timer = setInterval(draw, FRAME_MS).unref();
@@ -197,7 +198,12 @@ function liveProgress(plan: PlanSummary, stream: NodeJS.WriteStream): Progress {
     say,
     note: say,
     startError: errors.set,
+    onStep(text) {
+      step = text;
+      draw();
+    },
     stage(name) {
+      step = undefined;
       status.stage = name;
       draw();
     },

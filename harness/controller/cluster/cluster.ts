@@ -28,6 +28,7 @@ export async function startEnvironment(plan: TestPlan, state: RunState): Promise
     clientNodes: clientNodes(plan.summary),
     needs: [...plan.faults.flatMap(faultNeeds), ...(plan.cutClients ? (['cut-clients'] as const) : [])],
     note: (text) => state.observer.note?.(text),
+    ...(state.observer.onStep !== undefined && { onStep: (text: string) => state.observer.onStep?.(text) }),
     directory: state.directory.path ?? '',
     signal: state.signal,
     onUnexpectedExit: (exit) => exits.onExit(exit),

@@ -124,6 +124,8 @@ export interface RecoveryPlan {
 export interface RunObserver extends api.RunObserver {
   /** A wait that the history does not show, such as for `followers`. It lasts until the next one, or the next stage. */
   onWaitFor?(what: string): void;
+  /** Progress within a stage, such as a step of an image's build. An observer without this function gets it as a note. */
+  onStep?(text: string): void;
 }
 
 /** For each stopped thread and key, the time in the history from which it gets no calls, in milliseconds. */
