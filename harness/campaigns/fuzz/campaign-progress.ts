@@ -18,8 +18,11 @@ interface Totals {
 export class CampaignProgress implements Disposable {
   readonly running = new RunningTasks();
   readonly #timer: NodeJS.Timeout;
+  readonly #status: StatusLine;
+  #isOvertime = false;
 
   constructor(status: StatusLine, soFar: () => Totals) {
+    this.#status = status;
     let [seconds, quietSeconds, trials] = [0, 0, 0];
     let lastWait = '';
     this.#timer = setInterval(() => {
@@ -36,13 +39,20 @@ export class CampaignProgress implements Disposable {
     }, 1_000).unref();
   }
 
+  /** Says why the campaign takes longer than its time. A terminal has room only for the fact. */
+  readonly explain = (why: string): void => {
+    this.#isOvertime = isLive(process.stderr);
+    this.#status.show(why);
+  };
+
   [Symbol.dispose](): void {
     clearInterval(this.#timer);
   }
 
   #text({ elapsedMs, trials, findings }: Totals): string {
+    const overtime = this.#isOvertime ? ', extended for a verdict' : '';
     return this.running.after(
-      `${wholeSeconds(elapsedMs)}: ${plural(trials, 'trial')}, ${plural(findings, 'finding')}`,
+      `${wholeSeconds(elapsedMs)}: ${plural(trials, 'trial')}, ${plural(findings, 'finding')}${overtime}`,
     );
   }
 }

@@ -68,7 +68,11 @@ async function campaign(
       for (let turn = 0; turn < (seed % 2 === 0 ? 1 : 5); turn++) await setImmediate();
       const isDeferred = doubtful.includes(seed) && deferral !== 'settling';
       const line = isDeferred ? validTrial(seed, { isUnknown: true }) : lineOf(seed);
-      return { line, isDeferred, [Symbol.asyncDispose]: () => Promise.resolve() };
+      return {
+        line,
+        deferredBy: isDeferred ? 'doubt' : undefined,
+        [Symbol.asyncDispose]: () => Promise.resolve(),
+      };
     },
   });
   const plan = {

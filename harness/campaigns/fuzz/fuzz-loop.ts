@@ -5,7 +5,7 @@ import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import { FailedStarts } from './failed-starts.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
-import type { ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
+import type { DeferralCause, ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
 import { newViolationsOf, type TrialLine, violationsOf } from './trial-line.ts';
 import { TrialQueue } from './trial-queue.ts';
@@ -19,7 +19,7 @@ export interface LoopHooks {
   readonly deadline?: AbortSignal;
   /** Called at the end, if the time limit has left anything out. */
   readonly onTimeUp?: (left: LeftOut) => void;
-  readonly onDeferred?: (trial: PlannedTrial) => void;
+  readonly onDeferred?: (trial: PlannedTrial, cause: DeferralCause) => void;
   /** Called at the end, for each deferred trial that the campaign has not settled. */
   readonly onUnsettled?: (trial: PlannedTrial) => void;
   /** Marks the violations that the configuration accepts. */
@@ -65,10 +65,10 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
       const { trial } = scheduled;
       const deferral = queue.deferralFor(scheduled);
       const finished = await trial.run({ signal: stop, deadline, observer, deferral });
-      if (finished.isDeferred === true && !stop.aborted) {
+      if (finished.deferredBy !== undefined && !stop.aborted) {
         await finished[Symbol.asyncDispose]();
         queue.defer(scheduled);
-        hooks.onDeferred?.(trial);
+        hooks.onDeferred?.(trial, finished.deferredBy);
         return undefined;
       }
       const results = [finished, ...(finished.reruns ?? [])].map((result) => ({

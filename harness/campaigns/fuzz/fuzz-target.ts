@@ -65,6 +65,8 @@ export interface PlannedTrial {
  */
 export type Deferral = 'on-doubt' | 'on-doubt-or-stall' | 'settling';
 
+export type DeferralCause = 'doubt' | 'stall';
+
 export interface TrialControl {
   /** Stops the trial at once. */
   readonly signal: AbortSignal;
@@ -104,6 +106,6 @@ export interface TrialResult {
 export interface FinishedTrial extends TrialResult, AsyncDisposable {
   /** Later runs of the same test that ended differently. Each counts as a trial of its own. */
   readonly reruns?: readonly TrialResult[];
-  /** It has stopped in doubt, without a new violation. It does not count, and must run again. */
-  readonly isDeferred?: boolean;
+  /** Why it has stopped early, without a new violation. It does not count, and must run again. */
+  readonly deferredBy?: DeferralCause | undefined;
 }

@@ -20,7 +20,7 @@ import { CampaignRecorder } from './campaign-recorder.ts';
 import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
-import type { FuzzTarget, ObserveTrial, PlannedTrial } from './fuzz-target.ts';
+import type { DeferralCause, FuzzTarget, ObserveTrial, PlannedTrial } from './fuzz-target.ts';
 import { missedOpening, noRandomTrials } from './missed-opening.ts';
 import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
@@ -46,6 +46,11 @@ export interface CampaignRun {
   readonly required?: readonly string[];
   readonly onTrial?: (line: TrialLine) => void;
 }
+
+const deferralTexts: Readonly<Record<DeferralCause, string>> = {
+  doubt: 'needs more time to show whether errors are more frequent after its faults',
+  stall: 'has stalled, and needs more time to show whether the store recovers',
+};
 
 /** Throws UsageError. */
 export async function prepareCampaign(
@@ -85,11 +90,13 @@ export async function runCampaign(
 ): Promise<Campaign> {
   const { plan, target, described } = prepared;
   const recorder = new CampaignRecorder(directory, described, target);
-  // A gate has named its directory, and its result says what was exercised, so a terminal need not keep these lines.
-  const say = (text: string): void => (isInGate ? status.show(text) : status.print(text));
-  for (const line of introduction(prepared, directory)) say(line);
+  // The result and its report say what matters of these lines, so a terminal need not keep them.
+  const say = (text: string): void => status.show(text);
+  const announce = isInGate ? say : status.print;
+  announce(`Fuzzing ${safeLine(target.system)} (${plan.environment}); results in ${directory}`);
+  say(spaceText(target));
   const gaps = textsAt('warning', omissionRemarks(target.omissions ?? [], 'valid'));
-  for (const note of [...target.notes, ...gaps]) say(note);
+  for (const note of [...target.notes, ...gaps]) announce(note);
   const news = new CampaignNews(status.print, say);
   using progress = new CampaignProgress(status, () => ({ ...recorder.result(), findings: news.findings }));
   const observe: ObserveTrial = (trial) => ({
@@ -115,8 +122,7 @@ export async function runCampaign(
     recorder.timing = source.timing;
     for (const reason of whyCampaignNeverValid(plan, described, source))
       status.print(neverValidWarning('campaign', reason));
-    if (source.corpus.length > 0)
-      status.print(`starting with the corpus: ${source.corpus.length} in ${plan.corpus}`);
+    if (source.corpus.length > 0) say(`starting with the corpus: ${source.corpus.length} in ${plan.corpus}`);
     const measuringMs = performance.now() - begunMs;
     const clock = new CampaignClock({
       timeLimitMs: plan.timeLimitMs,
@@ -126,7 +132,7 @@ export async function runCampaign(
     });
     const standing = (): Standing =>
       standingOf(recorder.result('finished'), required, performance.now() - begunMs);
-    using overtime = watchTime(clock, standing, status.print);
+    using overtime = watchTime(clock, standing, progress.explain);
     const limited = { ...plan, timeLimitMs: clock.limitMs - measuringMs };
     let hasRandomTrial = false;
     const ended = await fuzz({ ...source, unopened: [...(source.unopened ?? []), ...required] }, limited, {
@@ -139,8 +145,7 @@ export async function runCampaign(
         if (!hasRandomTrial && finished.length > 0) recorder.omissions.push(noRandomTrials);
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
-      onDeferred: (trial) =>
-        say(`${trialName(trial)} needs more time to show whether the store recovers, so it will run again`),
+      onDeferred: (trial, cause) => say(`${trialName(trial)} ${deferralTexts[cause]}, so it will run again`),
       onUnsettled: (trial) => recorder.omissions.push(unsettledDoubt(trial)),
       withAcceptance: (line) => withAcceptance(line, prepared),
       onInterrupted: (trial) => recorder.keepInterrupted(trial),
@@ -225,12 +230,9 @@ function lostToTime({ lastSeed, timeLimitMs }: FuzzPlan, seed: number, maxMs: nu
     : [];
 }
 
-function introduction({ plan, target }: PreparedCampaign, directory: string): readonly string[] {
+function spaceText(target: FuzzTarget): string {
   const { workloads = [], faults = [] } = target.space;
-  return [
-    `Fuzzing ${safeLine(target.system)} (${plan.environment}); results in ${directory}`,
-    `workloads: ${workloads.join(', ')}; faults: ${namedFaults(faults, target).join(', ') || 'none'}`,
-  ];
+  return `workloads: ${workloads.join(', ')}; faults: ${namedFaults(faults, target).join(', ') || 'none'}`;
 }
 
 function withAcceptance(line: TrialLine, { expected, described }: PreparedCampaign): TrialLine {

@@ -88,7 +88,7 @@ describe.skipIf(!canSimulate())('a simulated trial', { timeout: 400_000 }, () =>
     await using executor = new SimulatedTrials({ maxCpuMs: 300_000, timeLimitMs: Infinity });
     const control = { signal: new AbortController().signal, deferral: 'on-doubt-or-stall' } as const;
     await using trial = await runStoreTrial(shortTrial(place), executor, 'corpus', control);
-    expect([trial.isDeferred, trial.line.isUnknown]).toEqual([true, true]);
+    expect([trial.deferredBy, trial.line.isUnknown]).toEqual(['stall', true]);
   });
 
   it('is saved and named after SIGTERM', async () => {

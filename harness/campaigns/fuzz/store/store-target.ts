@@ -179,7 +179,7 @@ async function openingOf(
     (isOpened && trial?.isUnreadable === true) ||
     (isWanted &&
       trial !== undefined &&
-      (trial.isDeferred === true || missingVerdict(trial.line) === undefined));
+      (trial.deferredBy !== undefined || missingVerdict(trial.line) === undefined));
   if (!counts) await trial?.[Symbol.asyncDispose]();
   const later = (of?: Shard) => (isOpened ? laterTests(search, of) : []);
   const opened = [test, ...later()].flatMap((each) => trials.planned(each).faults ?? []);

@@ -42,7 +42,7 @@ import type { WatchedRun } from './measure-election.ts';
 import { longStallMs } from './overdue.ts';
 import type { TrialConfig } from './search-space.ts';
 import { isStalledAt, trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
-import { type Stop, timeWasUp, wasInDoubt } from './trial-stop.ts';
+import { deferralCauseOf, type Stop, timeWasUp } from './trial-stop.ts';
 import { whyUnreadable } from './unreadable-store.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
@@ -143,7 +143,7 @@ async function runInScratch(executor: TrialExecutor, context: Context): Promise<
     return {
       line: { ...drawnOf(context), digest: '', simulatedMs: 0, events: 0, ...outcome },
       isOutOfTime: outcome.note === timeWasUp,
-      isDeferred: outcome.note === wasInDoubt,
+      deferredBy: deferralCauseOf(outcome.note),
       ...removal,
     };
   }
@@ -209,7 +209,7 @@ async function trialOf(
     line: { ...line, ...outcomeOf(run, execution, repeats), ...defined({ note: cause, cause }) },
     isUnreadable: cause !== undefined,
     isOutOfTime: stopped?.reason === timeWasUp && !isStalledAt(stopped, run),
-    isDeferred: stopped?.reason === wasInDoubt && !hasNewViolation,
+    deferredBy: hasNewViolation ? undefined : deferralCauseOf(stopped?.reason),
     ...defined({ stalledMs: longStallMs(run) }),
     reruns: reruns.filter((each) => each.line.finding?.kind === 'violation'),
     hasNewViolation,

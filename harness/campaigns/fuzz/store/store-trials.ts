@@ -126,7 +126,7 @@ export class StoreTrials {
       ...control,
       observer: control.observer && { ...control.observer, onChecked },
     });
-    if (trial.isDeferred === true) return { ...trial, line: namedLine(trial.line) };
+    if (trial.deferredBy !== undefined) return { ...trial, line: namedLine(trial.line) };
     this.unreadable.add(trial.line, trial.isUnreadable === true);
     // A fixed range of seeds draws the same trials whatever it finds.
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);

@@ -4,11 +4,12 @@ import { addAbortListener } from 'node:events';
 import { readSavedRun } from '../../../run-directory/read-run.ts';
 import { readActivity } from '../../../terminal/activity-file.ts';
 import { samplingLabel } from '../../../terminal/run-status.ts';
-import type { TrialControl } from '../fuzz-target.ts';
+import type { DeferralCause, TrialControl } from '../fuzz-target.ts';
 import { hasRecovered, isOverdue, isStuckSince } from './overdue.ts';
 
 export const timeWasUp = "stopped when the campaign's time was up";
-export const wasInDoubt = 'stopped to be settled later';
+const wasInDoubt = 'stopped to be settled later';
+const wasStalled = 'stopped in a stall, to be settled later';
 
 const doubtPollMs = 200;
 
@@ -16,6 +17,12 @@ export interface Stop {
   readonly reason: string;
   /** The trial was not overdue at its limit. It may look so by the time that it has stopped. */
   readonly wasHealthy: boolean;
+}
+
+/** Undefined unless a stop for this reason defers the trial. */
+export function deferralCauseOf(reason: string | undefined): DeferralCause | undefined {
+  if (reason === wasInDoubt) return 'doubt';
+  return reason === wasStalled ? 'stall' : undefined;
 }
 
 export class TrialStop implements Disposable {
@@ -69,7 +76,7 @@ export class TrialStop implements Disposable {
     const trial = await readSavedRun(directory).catch(() => undefined);
     if (trial === undefined || trial.history.length === 0) return;
     const isStuck = this.#lastTime !== undefined && isStuckSince(trial, this.#lastTime);
-    if (isStuck && (!isMeasuring || hasRecovered(trial))) this.now(wasInDoubt, true);
+    if (isStuck && (!isMeasuring || hasRecovered(trial))) this.now(wasStalled, true);
     this.#lastTime = trial.history.time(trial.history.length - 1);
   }
 
