@@ -54,6 +54,8 @@ export interface TestRow {
   /** Absent if it did not run. */
   readonly time?: string | undefined;
   readonly note?: string | undefined;
+  /** Follows the note on the page and in summary.md. */
+  readonly detail?: string | undefined;
   readonly run?: string | undefined;
   /** Entries. The page has them inside the row, and other formats below the list. */
   readonly failures: Blocks;
@@ -143,6 +145,11 @@ export function textSections({ conclusion, tests, answer, warnings }: Document):
     ...answer,
     { id: 'warnings', title: 'Warnings', blocks: [{ kind: 'list', rows: warnings }] },
   ];
+}
+
+/** The note with its detail. */
+export function fullNote({ note, detail }: TestRow): string | undefined {
+  return detail === undefined ? note : `${note}; ${detail}`;
 }
 
 export function failedFirst(tests: readonly TestRow[]): readonly TestRow[] {

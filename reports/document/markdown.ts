@@ -10,6 +10,7 @@ import {
   blocksFor,
   type Document,
   failedFirst,
+  fullNote,
   joinText,
   type TestRow,
   type Text,
@@ -74,11 +75,11 @@ function paragraphsOf(blocks: Blocks, directory: string): readonly string[] {
 function testTable(tests: readonly TestRow[]): readonly string[] {
   const rows = failedFirst(tests)
     .slice(0, maxTests)
-    .map(({ look, name, scope, time = '', note = look.word }) => [
-      `${icons[look.tone]} ${name}`,
-      scope,
-      note,
-      time,
+    .map((row) => [
+      `${icons[row.look.tone]} ${row.name}`,
+      row.scope,
+      fullNote(row) ?? row.look.word,
+      row.time ?? '',
     ]);
   const more = tests.length > maxTests ? [`${tests.length - maxTests} more in the report.`] : [];
   return [table(['Test', 'What it ran', 'Result', 'Time'], rows), ...more];

@@ -19,6 +19,7 @@ import {
   blocksFor,
   type Document,
   failedFirst,
+  fullNote,
   type TestRow,
   type Text,
 } from './document.ts';
@@ -61,7 +62,9 @@ ${warningList(warnings.map((text) => shortened(text, 600)))}
 }
 
 function testList(tests: readonly TestRow[]): Html | undefined {
-  const rows = failedFirst(tests).map(({ look, name, scope, time, note, run, failures }, i) => {
+  const rows = failedFirst(tests).map((row, i) => {
+    const { look, name, scope, time, run, failures } = row;
+    const note = fullNote(row);
     const failure = markupOf(failures);
     return html`<li><div class="row">${badge(look)} <strong>${inline([{ run, text: name }])}</strong> <span>${prose(scope)}</span> <span class="quiet">${time}</span></div>
 ${markupOf([note !== look.word && note])}${failure && folded('What happened', failure, i === 0)}</li>`;

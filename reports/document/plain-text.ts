@@ -1,6 +1,5 @@
 // Renders a document as plain text: short and in 80 columns for a terminal, and complete for junit.xml.
 
-import { groupBy } from '../../harness/core/group-by.ts';
 import { junitXml } from '../files/junit-xml.ts';
 import { byUrgency, type StatusRow, statusLooks } from '../html/status-list.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
@@ -133,16 +132,10 @@ function linesOf(blocks: Blocks, layout: Layout, indent = ''): readonly string[]
   });
 }
 
-/** Items that rest on the same operations share a line. */
 function statusLines(rows: readonly StatusRow[]): readonly string[] {
   const { failed, met, others } = byUrgency(rows);
   const lineOf = ({ name, status, detail }: StatusRow): string =>
     `${marks[statusLooks[status].tone]} ${name}: ${status} (${detail})`;
-  const groups = groupBy(met, ({ name, evidence }) =>
-    evidence?.unit.includes('operations') ? evidence.count : name,
-  );
-  const held = [...groups.values()].map(
-    (group) => `${marks.good} ${[...new Set(group.map(({ name }) => name))].join('; ')}: ${group[0]?.detail}`,
-  );
+  const held = met.map(({ name, detail }) => `${marks.good} ${name}: ${detail}`);
   return [...failed.map(lineOf), ...held, ...others.map(lineOf)];
 }

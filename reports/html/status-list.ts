@@ -24,6 +24,8 @@ export interface StatusRow {
   readonly status: keyof typeof statusLooks;
   readonly detail: string;
   readonly evidence?: ItemEvidence;
+  /** Where a met item was put to the test, such as `2 tests and fuzzing`. */
+  readonly places?: string;
   /** It describes what the tests did, and not the system. */
   readonly isCoverage?: boolean;
 }

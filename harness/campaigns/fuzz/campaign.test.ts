@@ -71,7 +71,7 @@ describe('a campaign', () => {
     expect(campaignOf([partly, validTrial(2, { faults: ['pause'] })], named).verdict.conclusion).toBe(
       'valid',
     );
-    expect(campaignPage(campaignOf([partly]), '.')).toContain('never took effect: pause');
+    expect(campaignPage(campaignOf([partly]), '.')).toContain('pause (tried, but never took effect)');
   });
 
   it.each([

@@ -12,6 +12,7 @@ import { distinctEvents } from '../../../checkers/excused-event.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
 import { hasSignature } from '../runner/attempt.ts';
@@ -20,6 +21,7 @@ import { type Omission, omissionsText } from '../runner/omission.ts';
 import { blockedClause, withBlockedReason } from './blocked-text.ts';
 import type { Gate, TestCase } from './gate.ts';
 import { omissionsOf, testWarnings } from './gate-omissions.ts';
+import { rowIdOf } from './listed-tests.ts';
 import { hasVerdict, type TestOutcome, type TestState, testOutcome } from './test-outcome.ts';
 import { type TestedSystem, testedSystems } from './tested-systems.ts';
 
@@ -74,7 +76,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   const conclusion = conclusionOf(checklist);
   const hasUndecided = tests.some(({ state }) => state === 'unknown' || state === 'harness-failure');
   const clauses = [
-    ...(tests.length === 0 && gate.fuzz !== undefined ? [] : [testsClause(tests, checked.length, gate)]),
+    ...(tests.length === 0 && gate.fuzz !== undefined ? [] : [testsClause(tests, gate)]),
     ...(gate.fuzz === undefined
       ? []
       : [`fuzzing: ${campaign === undefined ? 'not run' : campaignClaim(campaign)}`]),
@@ -110,18 +112,24 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   };
 }
 
-/** `planned` includes the runs that a finding's failure made unnecessary. */
-function testsClause(tests: readonly TestOutcome[], planned: number, { isRepetition, ended }: Gate): string {
-  const isLeft =
-    tests.some(({ state }) => state === 'not-run') && (ended === 'budget' || ended === 'failure');
-  const needless = planned - tests.length;
-  return [
-    `${plural(tests.length, isRepetition === true ? 'run' : 'test')}: ${countsText(tests)}`,
-    ...(isLeft ? [`(skipped by ${ended === 'budget' ? '--budget' : '--until-failure'})`] : []),
-    ...(needless > 0
-      ? [`(${plural(needless, 'more run')} skipped, because one failure decides a saved finding)`]
-      : []),
-  ].join(' ');
+function testsClause(runs: readonly TestOutcome[], { isRepetition, ended }: Gate): string {
+  const tests = listedOutcomes(runs);
+  const counts = `${plural(tests.length, isRepetition === true ? 'run' : 'test')}: ${countsText(tests)}`;
+  const left = runs.filter(({ state }) => state === 'not-run');
+  if (left.length === 0 || (ended !== 'budget' && ended !== 'failure')) return counts;
+  // A saved finding may have had only some of its runs.
+  const what = tests.some(({ state }) => state === 'not-run') ? '' : `${plural(left.length, 'run')} `;
+  return `${counts} (${what}skipped by ${ended === 'budget' ? '--budget' : '--until-failure'})`;
+}
+
+/** For each row of the gate's list, the run that decides it. */
+export function listedOutcomes(runs: readonly TestOutcome[]): readonly TestOutcome[] {
+  return [...groupBy(runs, ({ testCase }) => rowIdOf(testCase)).values()].map(decidingRun);
+}
+
+/** The worst of a test's runs. It is `not-run` only if all are. */
+export function decidingRun(runs: readonly TestOutcome[]): TestOutcome {
+  return (testsNotValid(runs)[0] ?? runs.find(({ state }) => state !== 'not-run') ?? runs[0]) as TestOutcome;
 }
 
 export function shardOf({ cells: tests, shard }: Gate): readonly TestCase[] {

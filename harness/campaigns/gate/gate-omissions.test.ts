@@ -3,10 +3,12 @@ import { expect, it } from 'vitest';
 import { unusedSettings } from '../../verdict/notes/unused-settings.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from '../fuzz/campaign.fixture.ts';
 import { missedOpeningShape } from '../fuzz/missed-opening.ts';
+import { campaignDocument } from '../fuzz/reports/campaign-document.ts';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
 import { gateJunit, gatePage, gateSummary, gateText } from './reports/formats.fixture.ts';
+import { gateDocument } from './reports/gate-document.ts';
 import { guaranteesOf } from './reports/guarantees.ts';
 
 const valid = attempt('valid');
@@ -45,9 +47,26 @@ it('lists the faults that neither fuzzing nor a test exercised', () => {
     'Tests of the fault clock: not covered by this search',
   ]);
   const tested = (system: string) => [testCase('a', { system, faults: ['pause', 'clock'] }), valid] as const;
-  expect(notChecked(gateOf([tested('my-store')], { fuzz: {}, campaign }))).toEqual([]);
+  expect(notChecked(gateOf([tested('my-store')], { fuzz: {}, campaign }))).toEqual([
+    'Fuzzing with pause: tried, but never took effect',
+  ]);
   expect(notChecked(gateOf([tested('other')], { fuzz: {}, campaign }))).toHaveLength(2);
 });
+
+it.each([gateText, gateSummary, gatePage])(
+  'warns of a fault that fuzzing tried in vain, and passes (%#)',
+  (format) => {
+    const campaign = campaignOf([validTrial(1, { faults: ['kill', 'pause'], unusedFaults: ['pause'] })]);
+    const verdict = concludeGate(gateOf([], { fuzz: {}, campaign }), '2026-01-02');
+    const warning = 'Not checked: the fault pause (tried, but never took effect)';
+    expect(verdict.conclusion).toBe('valid');
+    expect(gateDocument(verdict, '.').warnings).toContain(warning);
+    expect(format(verdict)).toContain('never took effect');
+    expect(campaignDocument(campaign, '.').warnings).toContainEqual(
+      expect.stringContaining('fuzzing with pause'),
+    );
+  },
+);
 
 it('lists what of the opening did not fit, as campaign.json stores it, and still passes', () => {
   const stored = '{"parts":["long outage"],"neededMs":240000}';

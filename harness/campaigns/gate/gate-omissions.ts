@@ -4,6 +4,7 @@ import { plural } from '../../../checkers/plural.ts';
 import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
 import { gapsInRuns } from '../fuzz/gaps-in-runs.ts';
+import { ineffectiveFaultsOf, ineffectiveOmissions, neverTookEffect } from '../fuzz/ineffective-faults.ts';
 import { openingOmissions } from '../fuzz/missed-opening.ts';
 import { registerOmissions } from '../fuzz/register-omissions.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
@@ -70,7 +71,9 @@ function skippedTests({ ended }: Gate, left: readonly TestCase[]): readonly Omis
     ...(left.length > maxNamedTests ? ['…'] : []),
   ];
   const why = `skipped by ${ended === 'budget' ? '--budget' : '--until-failure'}: ${names.join(', ')}`;
-  return [{ level: 'warning', kind: 'other', name: plural(left.length, 'more test'), why }];
+  // The runs of a saved finding are one test, which may have had some of them.
+  const noun = left.some(({ finding }) => finding !== undefined) ? 'more run' : 'more test';
+  return [{ level: 'warning', kind: 'other', name: plural(left.length, noun), why }];
 }
 
 /** A flag that several tests get has done its job if one of them uses it. */
@@ -99,10 +102,11 @@ export function usesFlag(tests: readonly TestCase[], flag: string): boolean {
   );
 }
 
-/** What the campaign could draw, and neither it nor a test exercised. What the user has named is on its checklist instead. */
+/** What the campaign could draw, and neither it nor a test exercised, and the faults that it tried in vain. What the user has named is on its checklist instead. */
 function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
   if (campaign === undefined || decidedTrials(campaign) === 0) return [];
-  const { plan, ineffectiveFaults = [], verdict } = campaign;
+  const { plan, verdict } = campaign;
+  const ineffective = ineffectiveFaultsOf(campaign);
   const ran = tests.filter(({ state }) => state !== 'not-run').map(({ testCase }) => testCase);
   const tested = {
     fault: ran.flatMap(({ faults }) => faults),
@@ -115,14 +119,10 @@ function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
     exercisedNames(campaign, `${kind}s`, false)
       .filter((name) => !tested[kind].includes(name) && !isListed(kind, name))
       .map(
-        (name): Omission => ({
-          level: 'detail',
-          kind,
-          name,
-          why: ineffectiveFaults.includes(name)
-            ? 'tried, but never took effect'
-            : 'not covered by this search',
-        }),
+        (name): Omission =>
+          kind === 'fault' && ineffective.includes(name)
+            ? { level: 'warning', kind, name, why: neverTookEffect }
+            : { level: 'detail', kind, name, why: 'not covered by this search' },
       ),
   );
   const timed = omitted.filter(({ kind, name }) => kind === 'fault' && isTimedFault(name, plan));
@@ -132,6 +132,7 @@ function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
   );
   return [
     ...omitted.filter((each) => !timed.includes(each)),
+    ...ineffectiveOmissions(ineffective.filter((name) => tested.fault.includes(name))),
     ...counts.map(
       (count): Omission => ({ level: 'detail', kind: 'other', name: count, why: 'no trial had them' }),
     ),

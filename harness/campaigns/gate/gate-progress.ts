@@ -8,11 +8,13 @@ import { readActivity } from '../../terminal/activity-file.ts';
 import { heartbeat } from '../../terminal/heartbeat.ts';
 import { RunningTasks } from '../../terminal/running-tasks.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
+import { isLive } from '../../terminal/terminal.ts';
 import { today } from '../runner/expected-violations.ts';
 import { shardOf } from './conclude-gate.ts';
 import type { Gate, TestCase } from './gate.ts';
+import { rowIdOf } from './listed-tests.ts';
 import { testName } from './reports/test-names.ts';
-import { rowIdOf, testRows } from './reports/test-rows.ts';
+import { testRows } from './reports/test-rows.ts';
 import { pendingTests } from './run-gate.ts';
 import { type TestOutcome, testOutcome } from './test-outcome.ts';
 
@@ -26,10 +28,23 @@ export function gateProgress(gate: Gate, directory: string, printRow?: (text: st
   const pending = new Set(pendingTests(gate).map(({ name }) => name));
   const planned = testRows([...tests.values()], place);
   const printed = new Set<string>();
-  const textAt = (elapsed: string): string =>
-    running.after(`${tests.size - pending.size} of ${plural(tests.size, 'test')} finished, ${elapsed}`);
+  const activityOf = ({ name }: TestCase): string | undefined =>
+    readActivity(join(directory, name, 'latest'));
+  /** What holds up the start of a test. A terminal shows it until that test moves on. */
+  let holdUp: { readonly text: string; readonly isOver: () => boolean } | undefined;
+  const textAt = (elapsed: string): string => {
+    const open = [...tests.values()].filter(({ testCase }) => pending.has(testCase.name));
+    const finished = planned.filter(
+      ({ id }) => printed.has(id) || open.every(({ testCase }) => rowIdOf(testCase) !== id),
+    );
+    const totals = `${finished.length} of ${plural(planned.length, 'test')} finished, ${elapsed}`;
+    if (holdUp?.isOver()) holdUp = undefined;
+    return holdUp === undefined ? running.after(totals) : `${totals}; ${holdUp.text}`;
+  };
   if (tests.size > 0)
-    line.print(`${plural(tests.size, 'test')}${gate.fuzz ? ', then fuzzing' : ''}; results in ${directory}`);
+    line.show(
+      `${plural(planned.length, 'test')}${gate.fuzz ? ', then fuzzing' : ''}; results in ${directory}`,
+    );
   const timer = setInterval(() => {
     const seconds = Math.floor((performance.now() - begun) / 1000);
     line.wait(textAt(formatDurationMs(seconds * 1000)));
@@ -38,8 +53,12 @@ export function gateProgress(gate: Gate, directory: string, printRow?: (text: st
   return {
     say: (text: string) => line.print(text),
     testStarted: (testCase: TestCase): Disposable =>
-      running.add(testName(testCase), () => readActivity(join(directory, testCase.name, 'latest'))),
-    testNoted: (testCase: TestCase, text: string) => line.print(`${testName(testCase)}: ${text}`),
+      running.add(testName(testCase), () => activityOf(testCase)),
+    testNoted(this: void, testCase: TestCase, text: string) {
+      if (!isLive(process.stderr)) return line.print(`${testName(testCase)}: ${text}`);
+      const activity = activityOf(testCase);
+      holdUp = { text, isOver: () => !pending.has(testCase.name) || activityOf(testCase) !== activity };
+    },
     testEnded(this: void, test: TestOutcome) {
       tests.set(test.testCase.name, test);
       pending.delete(test.testCase.name);

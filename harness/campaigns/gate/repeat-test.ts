@@ -47,7 +47,7 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
     retries: 0,
     untilFailure: false,
     signal: interruption.signal,
-    onNote: (_, text) => status.print(text),
+    onNote: (_, text) => status.show(text),
     onTestEnd({ attempt }, done) {
       const { word, claim } = sentenceParts(attempt ?? { sentence: '' });
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);

@@ -7,6 +7,7 @@ import { groupFindings } from '../fuzz/finding-groups.ts';
 import { type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { imagesOf, missingImage, trialsAcceptedBy, trialsWith } from './conclude-gate.ts';
 import type { Gate, Policy } from './gate.ts';
+import { countTests } from './listed-tests.ts';
 import { hasVerdict, percentText, type TestOutcome } from './test-outcome.ts';
 
 export function requirementsOf(
@@ -16,9 +17,9 @@ export function requirementsOf(
 ): readonly StatusRow[] {
   const { requiredWorkloads = [], requiredFaults = [], expectedViolations = [], image } = policy;
   const decided = tests.filter(hasVerdict);
-  const tested = (name: string, { length }: readonly TestOutcome[], trials: number): StatusRow => {
+  const tested = (name: string, some: readonly TestOutcome[], trials: number): StatusRow => {
     const runs = [
-      ...(length > 0 ? [plural(length, 'test')] : []),
+      ...(some.length > 0 ? [plural(countTests(some), 'test')] : []),
       ...(trials > 0 ? [plural(trials, 'fuzz trial')] : []),
     ];
     return {
@@ -115,13 +116,13 @@ function exception(
   if (covered.length === 0 && !isFuzzed)
     return { name, status: 'not checked', detail: 'no test with a verdict' };
   const rejected = covered.filter(({ state }) => state === 'violation');
-  const accepted = covered.filter(({ state }) => state === 'expected').length;
+  const accepted = countTests(covered.filter(({ state }) => state === 'expected'));
   const [first] = rejected;
   const why = first?.note === undefined ? '' : `: ${first.note}`;
   if (first !== undefined)
-    return { name, status: 'not met', detail: plural(rejected.length, 'invalid test') + why };
+    return { name, status: 'not met', detail: plural(countTests(rejected), 'invalid test') + why };
   const counts = [
-    ...(covered.length > 0 ? [`${accepted} of ${plural(covered.length, 'test')}`] : []),
+    ...(covered.length > 0 ? [`${accepted} of ${plural(countTests(covered), 'test')}`] : []),
     ...(isFuzzed ? [`${trials} of ${plural(campaign.trials, 'fuzz trial')}`] : []),
   ];
   return { name, status: 'met', detail: `occurred in ${counts.join(' and ')}` };

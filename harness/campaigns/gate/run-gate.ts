@@ -127,7 +127,7 @@ export async function finishGate(gate: Gate, directory: string): Promise<GateVer
 function closeGate(gate: Gate, directory: string, details?: RunDetails): GateVerdict {
   const verdict = concludeGate(gate, today());
   const { conclusion, sentence, reason, excused, extent } = verdict;
-  const guarantees = guaranteesOf(verdict).map(({ isCoverage: _isCoverage, ...row }) => row);
+  const guarantees = guaranteesOf(verdict).map(({ isCoverage: _isCoverage, places: _places, ...row }) => row);
   writeGate(directory, {
     ...gate,
     verdict: { conclusion, sentence, reason, excused, ...defined({ extent }), guarantees },

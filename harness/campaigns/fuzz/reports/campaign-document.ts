@@ -20,6 +20,7 @@ import { nanosPerMs } from '../../../core/time/clock.ts';
 import { distinctOmissions, omissionRemarks, omissionsByReason } from '../../runner/omission.ts';
 import { type Campaign, campaignClaim, decidedTrials, excusedOf, newFindings } from '../campaign.ts';
 import { gapsInRuns } from '../gaps-in-runs.ts';
+import { ineffectiveFaultsOf, ineffectiveOmissions, neverTookEffect } from '../ineffective-faults.ts';
 import { openingOmissions } from '../missed-opening.ts';
 import { trialName } from '../trial-name.ts';
 import { breakagesIn, breakageText, systemText } from './breakage.ts';
@@ -45,15 +46,16 @@ export function campaignDocument(
   const known = findings.filter(({ accepted }) => accepted !== undefined);
   // Otherwise the verdict has the reason, and nothing was exercised.
   const hasBegun = ended === 'cannot-start' ? findings.length > 0 : usageError === undefined || trials > 0;
+  const ineffective = ineffectiveFaultsOf(campaign);
   const omissions = distinctOmissions([
     ...(campaign.omissions ?? []),
     ...openingOmissions(campaign.missedOpening),
+    ...ineffectiveOmissions(ineffective),
     ...gapsInRuns(extent, campaign.excused ?? [], verdict.checklist ?? []),
   ]);
   const gaps = hasBegun ? omissionRemarks(omissions, conclusion) : [];
-  const tried =
-    ineffectiveFaults.length > 0 &&
-    `tried, but never took effect: ${namedFaults(ineffectiveFaults, plan).join(', ')}`;
+  const others = ineffectiveFaults.filter((name) => !ineffective.includes(name));
+  const tried = others.length > 0 && `${neverTookEffect}: ${namedFaults(others, plan).join(', ')}`;
   const excused = excusedOf(campaign);
   const undecided = {
     id: 'no-verdict',

@@ -11,7 +11,7 @@ import { campaignItems, goalTitle, inOrderOfKinds, isCoverageGoal } from './goal
 
 /** An item of one test, or of a whole campaign. */
 export interface Sighting extends StatusRow, Goal {
-  /** The name of the test. Absent for the campaign, and for the gate as a whole. */
+  /** The row of the test. Absent for the campaign, and for the gate as a whole. */
   readonly test?: string;
 }
 
@@ -57,7 +57,11 @@ function heldRow(name: string, group: readonly Sighting[], hasKnownFindings: boo
     return { name, status: 'met', detail: `in ${placesText(group, group)}${apart}` };
   const evidence = sumOfEvidence(counts);
   const detail = evidenceText(evidence) + (evidence.count > 0 ? apart : '');
-  return statusRow({ status: 'met', detail, evidence }, name);
+  const shown = group.filter((each) => each.evidence?.count !== 0);
+  return {
+    ...statusRow({ status: 'met', detail, evidence }, name),
+    places: placesText(shown, group) + apart,
+  };
 }
 
 /** Such as `1 of 2 tests and fuzzing`. */

@@ -7,7 +7,7 @@ export interface Reproduction {
   readonly runs: number;
 }
 
-const maxPassChance = 0.01;
+export const maxPassChance = 0.01;
 /** Changes to the store can make a bug rarer, so even one that always reproduces gets several tries. */
 const minTries = 5;
 export const maxTries = 1000;

@@ -28,7 +28,7 @@ import type { Gate } from '../gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 import { gateAdvice } from './gate-advice.ts';
 import { gateHeadline, gateSentence } from './gate-headline.ts';
-import { guaranteesOf } from './guarantees.ts';
+import { guaranteesOf, withoutTotal } from './guarantees.ts';
 import { commandOf } from './test-names.ts';
 import { campaignRow, looks, testEntry, testRows } from './test-rows.ts';
 
@@ -44,10 +44,12 @@ export function gateDocument(verdict: GateVerdict, directory: string, runs: RunD
   const covered = rows.filter(
     ({ isCoverage, status }) => isCoverage && ['met', 'not checked'].includes(status),
   );
+  const guaranteed = rows.filter((row) => !covered.includes(row));
+  const counted = guaranteed.filter((row) => withoutTotal(row).detail !== row.detail);
   const guarantees: DocumentSection = {
     id: 'guarantees',
     title: 'Guarantees',
-    blocks: [{ kind: 'statuses', subject: 'Guarantee', rows: rows.filter((row) => !covered.includes(row)) }],
+    blocks: [{ kind: 'statuses', subject: 'Guarantee', rows: guaranteed.map(withoutTotal) }],
   };
   const folded: readonly DocumentSection[] = [
     excusedEvents(excused),
@@ -61,7 +63,7 @@ export function gateDocument(verdict: GateVerdict, directory: string, runs: RunD
     {
       id: 'coverage',
       title: 'What was tested',
-      blocks: [totalsOf(verdict), { kind: 'statuses', subject: 'Item', rows: covered }],
+      blocks: [totalsOf(verdict), { kind: 'statuses', subject: 'Item', rows: [...counted, ...covered] }],
     },
   ];
   const cases = [

@@ -49,6 +49,17 @@ describe('a valid gate', () => {
     );
   });
 
+  it('has one total of operations, and leaves the checked ones to the details', () => {
+    const verdict = concluded(gate);
+    expect(gateText(verdict)).toContain('✓ Linearizability: held in 1 test and fuzzing\n');
+    for (const format of [gateText, gateSummary]) expect(format(verdict)).not.toContain('2,700');
+    expect(
+      gatePage(verdict)
+        .split('id="coverage"')
+        .map((part) => part.includes('2,700')),
+    ).toEqual([false, true]);
+  });
+
   it('draws each kind of fault to scale, and only names the untested ones', () => {
     const page = gatePage(concluded(gate));
     const barOf = (fault: string) =>

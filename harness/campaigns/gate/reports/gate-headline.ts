@@ -17,8 +17,9 @@ import {
 } from '../../fuzz/reports/breakage.ts';
 import { signatureOf } from '../../runner/attempt.ts';
 import { omissionsText } from '../../runner/omission.ts';
-import type { GateVerdict } from '../conclude-gate.ts';
-import { newViolationOf } from '../test-outcome.ts';
+import { type GateVerdict, listedOutcomes } from '../conclude-gate.ts';
+import { countTests } from '../listed-tests.ts';
+import { newViolationOf, type TestOutcome } from '../test-outcome.ts';
 import { mutantOf } from './test-names.ts';
 
 export function gateHeadline(verdict: GateVerdict): string {
@@ -48,13 +49,16 @@ export function gateSentence(verdict: GateVerdict): string {
 
 function whyUndecided({ conclusion, gate, tests, campaign, missing, reason }: GateVerdict): string {
   if (gate.blockedBy !== undefined || conclusion === 'interrupted') return reason;
-  const share = ({ length }: readonly unknown[]): string =>
-    `${length} of ${plural(tests.length, gate.isRepetition ? 'run' : 'test')}`;
+  const share = (some: readonly TestOutcome[]): string =>
+    `${countTests(some)} of ${plural(countTests(tests), gate.isRepetition ? 'run' : 'test')}`;
   const undecided = tests.filter(({ state }) => state === conclusion);
   if (undecided.length > 0) return `${share(undecided)} reached no verdict`;
   if (campaign?.verdict.conclusion === conclusion) return whyCampaignUndecided(campaign);
   const left = tests.filter(({ state }) => state === 'not-run');
-  if (left.length > 0 && gate.ended === undefined) return `${share(left)} did not run`;
+  // A saved finding may have had only some of its runs.
+  const isPartly = listedOutcomes(tests).filter(({ state }) => state === 'not-run').length < countTests(left);
+  if (left.length > 0 && gate.ended === undefined)
+    return `${share(left)} did not ${isPartly ? 'finish' : 'run'}`;
   return missing.length > 0 ? `the gate lacks ${list(missing)}` : reason;
 }
 

@@ -1,11 +1,13 @@
 // One row for each thing that a gate had to show, over all its tests and its campaign.
 
+import type { EvidenceUnit } from '../../../../checkers/item-evidence.ts';
 import { type StatusRow, worstFirst } from '../../../../reports/html/status-list.ts';
 import { capitalized } from '../../../../reports/model/violation/describe-violation.ts';
 import { harnessGoal } from '../../../verdict/run-checklist.ts';
 import { guaranteeRows, type Sighting, sightingOf } from '../../fuzz/reports/guarantee-rows.ts';
 import { omissionsByReason } from '../../runner/omission.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
+import { rowIdOf } from '../listed-tests.ts';
 import { requirementsOf } from '../requirements.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 
@@ -32,10 +34,28 @@ export function guaranteesOf(verdict: GateVerdict): readonly StatusRow[] {
   return worstFirst([...rows, ...omitted, ...requirementsOf(gate.policy, tests, campaign)]);
 }
 
+/** The verdict has the totals of these, and a part of them would read as a second total. */
+const totaledUnits: readonly EvidenceUnit[] = [
+  'checked-operations',
+  'served-operations',
+  'tried-operations',
+  'faults',
+  'heals',
+];
+
+/** The row as it stands beside the verdict. */
+export function withoutTotal(row: StatusRow): StatusRow {
+  const { status, evidence, places } = row;
+  const hasTotal = status === 'met' && evidence !== undefined && totaledUnits.includes(evidence.unit);
+  return hasTotal ? { ...row, detail: `held in ${places}` } : row;
+}
+
 /** Thresholds have their own rows, as requirements. After a harness failure, the other items of a test say nothing about the system. */
 function sightingsInTest(test: TestOutcome): readonly Sighting[] {
   if (test.state === 'harness-failure')
-    return [{ ...harnessGoal, status: 'not shown', detail: 'the harness failed', test: test.testCase.name }];
+    return [
+      { ...harnessGoal, status: 'not shown', detail: 'the harness failed', test: rowIdOf(test.testCase) },
+    ];
   return test.checklist
     .filter(({ kind, name }) => kind !== 'check' || name !== 'thresholds')
     .map((item, i) => {
@@ -47,7 +67,7 @@ function sightingsInTest(test: TestOutcome): readonly Sighting[] {
         item.kind === 'run' && recorded !== 'not-shown' && (isAccepted || item.status === 'violated');
       return {
         ...sightingOf(item),
-        test: test.testCase.name,
+        test: rowIdOf(test.testCase),
         ...(isAccepted && { status: 'accepted' }),
         ...(isSummary && { kind: 'check', name: test.testCase.workload }),
       };

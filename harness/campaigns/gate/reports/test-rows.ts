@@ -19,9 +19,9 @@ import { pictureOf, type RunDetails } from '../../fuzz/reports/finding-pictures.
 import { signatureOf } from '../../runner/attempt.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
 import { causeBlocks } from '../../runner/found-causes.ts';
-import { stateNames, testsNotValid } from '../conclude-gate.ts';
+import { decidingRun, stateNames } from '../conclude-gate.ts';
 import { findingNote } from '../findings/finding-note.ts';
-import type { TestCase } from '../gate.ts';
+import { rowIdOf } from '../listed-tests.ts';
 import { newViolationOf, type TestOutcome, type TestState } from '../test-outcome.ts';
 import { commandOf, faultsOf, mutantOf, notesOn, testName, titleOf } from './test-names.ts';
 
@@ -37,15 +37,10 @@ interface Place extends RunDetails {
   readonly today: string;
 }
 
-/** All runs of a saved finding share a row. */
-export function rowIdOf({ name, finding }: TestCase): string {
-  return finding === undefined ? `test ${name}` : `finding ${finding.name}`;
-}
-
 export function testRows(tests: readonly TestOutcome[], place: Place): readonly TestRow[] {
   return [...groupBy(tests, ({ testCase }) => rowIdOf(testCase))].map(([id, group]) => {
     const ran = group.filter(({ state }) => state !== 'not-run');
-    const worst = (testsNotValid(group)[0] ?? ran[0] ?? group[0]) as TestOutcome;
+    const worst = decidingRun(group);
     const { testCase, state, attempt } = worst;
     const { finding, environment, seed } = testCase;
     const ms = ran.reduce((sum, test) => sum + (test.attempt?.ms ?? 0), 0);
@@ -57,7 +52,7 @@ export function testRows(tests: readonly TestOutcome[], place: Place): readonly 
       name: finding === undefined ? `${titleOf(testCase)}, seed ${seed}` : `${finding.name} (saved)`,
       scope: `${environment}: ${faultsOf(testCase)}`,
       time: ran.length === 0 ? undefined : timeText(ms),
-      note: finding === undefined ? accepted : findingNote(group, place.today),
+      ...(finding === undefined ? { note: accepted } : findingNote(group, place.today)),
       run: attempt?.folder,
       failures: hasFailed ? [{ ...testEntry(worst, place), repeatsRow: true }] : [],
     };
