@@ -44,7 +44,7 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect((await place.start('replay', run)).stdout).toContain('The replay is identical');
   const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/✗ old-leader \(saved\).*\n +still invalid in 1 of \d runs?$/m);
-  expect(failing.stdout.replaceAll('\n', ' ')).toMatch(/more runs? skipped, because one failure decides/);
+  expect(failing.stdout).toMatch(/^2 tests: 1 invalid, 1 valid$/m);
   expect(failing.exitCode).toBe(exitCodes.violation);
 
   const file = join(place.path, 'faultline-findings', 'old-leader.json');
