@@ -1,8 +1,7 @@
 // `faultline init`: writes an adapter with a first test, a CI workflow, or a copy of an existing adapter.
 
 import { existsSync } from 'node:fs';
-import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { appendFile, readFile } from 'node:fs/promises';
 import { systems } from '../../cluster/systems/registry.ts';
 import { localImageConfig } from '../../docker/images/store-image.ts';
 import { findAdapters } from '../campaigns/gate/find-adapters.ts';
@@ -36,6 +35,7 @@ import {
   refuseOwnRegister,
   storeForWorkflow,
 } from './init/project-config.ts';
+import { lockProject, writeAtomically } from './init/safe-writes.ts';
 
 const aboutObjects = Object.fromEntries(
   Object.entries(firstObjects).map(([name, { about }]) => [name, about]),
@@ -122,6 +122,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
     },
     ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build, needsDocker: !isExample })]),
   ];
+  await using _lock = await lockProject();
   const replaced = provisionalStore();
   const existing = files
     .map(({ path }) => path)
@@ -180,6 +181,7 @@ interface ExampleDirectory {
 
 /** Writes a Go server and its adapter. */
 async function initDirectory({ name, files, hint, ignored, force }: ExampleDirectory): Promise<void> {
+  await using _lock = await lockProject();
   if (existsSync(name) && !force)
     throw new UsageError(`init: ${name}/ already exists; use --force to overwrite its files`);
   await writeFiles(files);
@@ -210,6 +212,7 @@ function describeGate(adapter: string, replaced: GatedStore | undefined): void {
 }
 
 async function initGate(ci: CiServer, system: string | undefined, force: boolean): Promise<void> {
+  await using _lock = await lockProject();
   const project = inspectProject();
   // The workflow is for the project in this directory, not for one further up.
   const config = provisionalStore() === undefined ? configIn('.') : undefined;
@@ -245,8 +248,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
 
 async function writeFiles(files: readonly GeneratedFile[]): Promise<void> {
   for (const { path, text } of files) {
-    await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, text);
+    await writeAtomically(path, text);
     process.stdout.write(`Written: ${path}\n`);
   }
 }
@@ -287,6 +289,7 @@ async function initSystem(name: string, force: boolean): Promise<void> {
   const bundled = firstTestOf(entry);
   const size = nodes.max === 1 ? '--nodes 1 --nemesis kill' : '--nodes 3';
   const path = `${name}.mjs`;
+  await using _lock = await lockProject();
   if (existsSync(path) && !force)
     throw new UsageError(`init: ${path} already exists; use --force to overwrite it`);
   await writeFiles([{ path, text: asWritten(await readFile(scriptPath(file), 'utf8')) }]);
