@@ -3,7 +3,7 @@
 import { fuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { needed, text, toggle } from '../../plan/flags/flag.ts';
 import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
-import { flagsOf, testOptions } from '../../plan/flags/test-options.ts';
+import { configFlag, flagsOf, testOptions } from '../../plan/flags/test-options.ts';
 
 const optionFlags = flagsOf(fuzzOptions);
 
@@ -15,7 +15,10 @@ export const fuzzSyntax = {
     ...optionFlags,
     system: { ...optionFlags.system, conflicts: ['mutant'] },
     steer: toggle('has no effect; accepted for older scripts'),
-    config: text('configuration file with the defaults and the known findings [default: as for "gate"]'),
+    config: {
+      ...configFlag,
+      describe: 'configuration file with the defaults and the known findings [default: as for "gate"]',
+    },
     out: testOptions.out,
     json: toggle('print one JSON line per trial'),
   },

@@ -59,3 +59,31 @@ it('a workload keeps its name, and a typo gets a suggestion', async () => {
   expect(await resolve('register')).toMatchObject({ workload: 'register' });
   await expect(resolve('smok')).rejects.toThrow("did you mean 'smoke'?");
 });
+
+async function configFlag(config: object): Promise<string> {
+  const path = join(project, 'other.json');
+  await writeFile(path, JSON.stringify(config));
+  return `--config ${path}`;
+}
+
+const nightly = { workload: 'set', system: './other.mjs', environment: 'sim', rate: 7 };
+
+it.each([
+  ['', 'set'],
+  ['nightly ', 'set'],
+  ['counter ', 'counter'],
+  ['--system ../other.mjs ', 'set'],
+])('test %s--config FILE takes the test of that file, even of a fallback', async (words, workload) => {
+  const flag = await configFlag({ fallback: true, tests: { nightly } });
+  expect(await resolve(words + flag)).toMatchObject({ workload, system: '../other.mjs', rate: 7 });
+});
+
+it('with --config, a workload takes the test that includes it', async () => {
+  const flag = await configFlag({ tests: { nightly, quick: { ...nightly, workload: 'counter', rate: 9 } } });
+  expect(await resolve(`counter ${flag}`)).toMatchObject({ workload: 'counter', rate: 9 });
+  await expect(resolve(flag)).rejects.toThrow(`run all with: faultline gate ${flag}`);
+});
+
+it('--config needs a file that exists', async () => {
+  await expect(resolve('register -c none.mjs')).rejects.toThrow('--config: none.mjs does not exist');
+});

@@ -2,13 +2,14 @@
 
 import { dirname } from 'node:path';
 import { allWorkloads } from '../../../workloads/registry.ts';
-import { type GateTest, matrixOf } from '../../campaigns/gate/gate-config.ts';
+import { type GateConfig, type GateTest, matrixOf } from '../../campaigns/gate/gate-config.ts';
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
 import { type Matrix } from '../../campaigns/gate/matrix.ts';
 import { servedWorkloads } from '../../campaigns/gate/plan-tests.ts';
 import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
+import { shellWords } from '../../core/process/shell-words.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { flagsToArgv } from '../../plan/flags/flag-values.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
@@ -21,41 +22,45 @@ import { fuzzedSystemFlags, unconfiguredAdapter, warnOfUntestedAdapter } from '.
 
 /**
  * If the positional argument names a test of the config file, the result has that test's settings, overridden by the flags in `argv`.
- * A workload takes precedence over a test of the same name. Without the argument, it is the project's test. Throws UsageError.
+ * Without the argument, it is the project's test. A workload ignores the config file, unless `--config` names it. Throws UsageError.
  */
 export async function resolveNamedTest(args: TestArguments, argv: readonly string[]): Promise<TestArguments> {
   const { workload: name } = args;
   // An empty argument is a script's unset variable rather than a request for the default.
   if (name === '' && !argv.includes('')) return projectTest(args, argv);
   const workloadNames = allWorkloads.map((workload) => workload.name);
-  const path = workloadNames.includes(name) || isSystemFile(name) ? undefined : findConfig(process.cwd());
+  const isWorkload = workloadNames.includes(name) || isSystemFile(name);
+  const path = args.config ?? (isWorkload ? undefined : findConfig(process.cwd()));
   if (path === undefined) {
     await warnOfUntestedAdapter(args);
     return args;
   }
   const { tests } = await loadConfig(path);
   const test = Object.hasOwn(tests, name) ? tests[name] : undefined;
-  if (test === undefined) throw unknownName('workload', name, [...Object.keys(tests), ...workloadNames]);
-  return configuredTest({ path, name, test }, args, argv);
+  if (test !== undefined) return configuredTest({ path, name, test }, { ...args, workload: '' }, argv);
+  if (isWorkload) return projectTest(args, argv);
+  throw unknownName('workload', name, [...Object.keys(tests), ...workloadNames]);
 }
 
-/** The only test of the config file, or else the first workload that the project's adapter serves. */
+/** The only test of the config file, or else the project's adapter. Without a workload in `args`, it runs the first that fits. */
 async function projectTest(args: TestArguments, argv: readonly string[]): Promise<TestArguments> {
-  const path = findConfig(process.cwd());
+  const path = args.config ?? findConfig(process.cwd());
   const found = path === undefined ? undefined : await loadConfig(path);
-  const config = found?.fallback === true && args.system !== undefined ? undefined : found;
-  const tests = Object.entries(config?.tests ?? {});
+  const isIgnored = found?.fallback === true && args.system !== undefined && args.config === undefined;
+  const config = isIgnored ? undefined : found;
+  const tests = testsFor(args.workload, config?.tests ?? {});
   const [first] = tests;
   if (path !== undefined && first !== undefined) {
     const [name, test] = first;
     if (tests.length === 1) return configuredTest({ path, name, test }, args, argv);
     throw new UsageError(
-      `test: ${path} has several tests; name one of ${tests.map(([each]) => each).join(', ')}, or run all with: faultline gate`,
+      `test: ${path} has several tests; name one of ${tests.map(([each]) => each).join(', ')}, or run all with: ${gateCommand(args)}`,
     );
   }
   const isConfigured = path !== undefined && config !== undefined && args.system === undefined;
   const fuzzed = isConfigured ? fuzzedSystemFlags(config, path) : {};
   const system = args.system ?? fuzzed.system ?? (await unconfiguredAdapter());
+  if (system === undefined && args.workload !== '') return args;
   if (system === undefined)
     throw new UsageError(
       'test: the workload is missing, and there is no project here; create one with "faultline init", or try "faultline test register"',
@@ -63,14 +68,23 @@ async function projectTest(args: TestArguments, argv: readonly string[]): Promis
   const image = args.image ?? fuzzed.image;
   const env = args.env ?? (await defaultEnvironment(system, image));
   const nodes = args.nodes ?? fuzzed.nodes;
-  const [workload = ''] = await servedWorkloads({
+  const matrix: Matrix = {
     workloads: undefined,
     axes: { env: [env], system: [system], nemesis: ['none'] },
     seeds: [1],
     flags: defined({ nodes, image }),
-  });
+  };
+  const [workload = ''] = args.workload === '' ? await servedWorkloads(matrix) : [args.workload];
   const nemesis = args.nemesis ?? (args.faults === undefined ? fuzzed.nemesis : undefined);
   return { ...args, ...defined({ workload, system, image, env, nodes, nemesis }) };
+}
+
+/** As in a gate, a workload belongs to the tests that include it, or to all tests if none does. */
+function testsFor(workload: string, tests: GateConfig['tests']): readonly (readonly [string, GateTest])[] {
+  const all = Object.entries(tests);
+  if (workload === '') return all;
+  const including = all.filter(([, test]) => [test.workload ?? workload].flat().includes(workload));
+  return including.length > 0 ? including : all;
 }
 
 async function defaultEnvironment(system: string, image: string | undefined): Promise<string> {
@@ -85,7 +99,7 @@ interface ConfiguredTest {
   readonly test: GateTest;
 }
 
-/** A test that lists no workload runs the first one that its system serves. */
+/** A workload in `args` replaces the test's. Without either, it runs the first one that its system serves. */
 async function configuredTest(
   { path, name, test }: ConfiguredTest,
   args: TestArguments,
@@ -103,12 +117,13 @@ async function configuredTest(
     ...defined({ system: listOf(args.system), env: listOf(args.env) }),
     nemesis: ['none'],
   };
-  const [workload, ...others] = matrix.workloads ?? (await servedWorkloads({ ...matrix, axes }));
-  if (workload === undefined || (matrix.workloads !== undefined && others.length > 0))
-    throw new UsageError(`test ${name}: has several workloads; run them with: faultline gate ${name}`);
+  const listed = args.workload === '' ? matrix.workloads : [args.workload];
+  const [workload, ...others] = listed ?? (await servedWorkloads({ ...matrix, axes }));
+  if (workload === undefined || (listed !== undefined && others.length > 0))
+    throw new UsageError(`test ${name}: has several workloads; run them with: ${gateCommand(args)} ${name}`);
   if (others.length > 0)
     process.stderr.write(
-      `Running the workload ${workload}; "faultline gate" also runs ${others.join(', ')}\n`,
+      `Running the workload ${workload}; "${gateCommand(args)}" also runs ${others.join(', ')}\n`,
     );
   const [seed] = test.seeds === undefined || matrix.hasRandomSeeds ? [] : matrix.seeds;
   const flags = { ...chooseAxes(matrix, args), ...matrix.flags, ...(seed !== undefined && { seed }) };
@@ -117,6 +132,11 @@ async function configuredTest(
   const configured = Object.fromEntries(Object.entries(flags).filter(([flag]) => !replaced.includes(flag)));
   // The last value of a repeated flag counts.
   return { ...parseArgs(testSyntax, [...flagsToArgv(configured), ...argv.slice(1)]), workload };
+}
+
+/** The gate that reads the same config file. */
+function gateCommand({ config }: TestArguments): string {
+  return config === undefined ? 'faultline gate' : `faultline gate --config ${shellWords([config])}`;
 }
 
 function listOf(value: string | undefined): string[] | undefined {
@@ -132,7 +152,7 @@ function chooseAxes({ test, axes }: Matrix, args: TestArguments): Matrix['flags'
       const [value, ...others] = values;
       if (value !== undefined && others.length === 0) return [flag, value];
       throw new UsageError(
-        `test ${test}: has ${values.length} values for --${flag}; choose one, such as --${flag} ${value}, or run all with: faultline gate ${test}`,
+        `test ${test}: has ${values.length} values for --${flag}; choose one, such as --${flag} ${value}, or run all with: ${gateCommand(args)} ${test}`,
       );
     }),
   );

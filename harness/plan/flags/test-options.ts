@@ -119,6 +119,14 @@ export const runningOptions = {
   'base-image': settingFlags['base-image'],
 };
 
+/** For every command that reads the configuration file. It is no test option, because a planned test never depends on that file. */
+export const configFlag = {
+  ...text(
+    'configuration file [default: faultline.config.ts, .js, .mjs or .json in this or a parent directory]',
+  ),
+  alias: 'c',
+};
+
 export const testSyntax = {
   name: 'test',
   about: 'run a workload under faults and check the history',
@@ -130,7 +138,7 @@ export const testSyntax = {
       default: '',
     },
   },
-  flags: testOptions,
+  flags: { ...testOptions, config: configFlag },
   groups: optionGroups,
 };
 
