@@ -78,8 +78,30 @@ describe('names from Jepsen and other tools', () => {
     ['test register --test-count 3', '--repeat'],
     ['test register --duration 5s', '--time-limit'],
     ['test register --nemesis clock-skew', 'clock'],
+    ['test register --env k8s', 'kubernetes'],
+    ['test --bail', '--fail-fast'],
+    ['fuzz --bail', '--until-failure'],
+    ['gate --maxWorkers=2', '--jobs'],
+    ['test --vus 10', '--concurrency'],
+    ['test -count=3', '--repeat'],
+    ['test --recovery-time 10', '--recovery-timeout'],
   ])('faultline %s suggests %s', async (line, meant) => {
     expect(await complaint(line.split(' '))).toContain(`did you mean '${meant}'?`);
+  });
+
+  it.each([
+    'test --quiet',
+    'test --open',
+    'test --watch',
+    'test -race',
+    'test --progress',
+    'test --name',
+    'test --stop',
+    'init --ui',
+    'check --workers',
+    'inspect',
+  ])('faultline %s suggests nothing', async (line) => {
+    expect(await complaint(line.split(' '))).toMatch(/^unknown (?!.*did you mean)/);
   });
 });
 

@@ -1,54 +1,71 @@
 // Suggestions for mistyped names.
 
-/** Commands, flags and faults that Jepsen and other tools know by another name. */
-const synonyms: ReadonlyMap<string, string> = new Map([
-  ['run', 'test'],
-  ['analyze', 'check'],
-  ['test-all', 'gate'],
-  ['--test-count', '--repeat'],
-  ['--duration', '--time-limit'],
-  ['--dir', '--out'],
-  ['--directory', '--out'],
-  ['--folder', '--out'],
-  ['--store', '--out'],
-  ['clock-skew', 'clock'],
-]);
+import { lookalikes, synonyms } from './foreign-words.ts';
 
-/**
- * The best suggestion from `words`, ignoring case: a synonym; else the nearest word, if at most a third of the letters differ;
- * else the shortest word that starts with `word` or has a part that does, such as `redis-sentinel` for `sentinel`.
- */
+/** From this length on, a word with two wrong letters is still more likely a typo than another word. */
+const minLengthForTwoEdits = 7;
+
+/** What the user probably meant by a word of another tool, a typo or an abbreviation. No suggestion is better than a wrong one. */
+function meantWord(word: string, words: readonly string[]): string | undefined {
+  const kebabCase = word.replaceAll(/(?<=[a-z])[A-Z]/g, '-$&').toLowerCase();
+  const counterparts = Object.keys(synonyms).filter((name) => synonyms[name]?.includes(kebabCase));
+  if (counterparts.length > 0 || lookalikes.includes(kebabCase))
+    return counterparts.find((name) => words.includes(name));
+  const typed = word.toLowerCase();
+  const dashes = typed.startsWith('--') ? 2 : 0;
+  // Typos seldom hit the first letter.
+  const sameInitial = words.filter((name) => name[dashes]?.toLowerCase() === typed[dashes]);
+  const maxEdits = (length: number): number => (length - dashes >= minLengthForTwoEdits ? 2 : 1);
+  // Unrelated flags begin with common words, as --stop-keys does, so only most of a flag stands for it.
+  const abbreviated = words.filter(
+    (name) => dashes === 0 || 2 * (typed.length - dashes) > name.length - dashes,
+  );
+  return nearestSpelling(typed, sameInitial, maxEdits) ?? completeWord(typed, abbreviated);
+}
+
+/** A generous match, ignoring case: a third of the letters may differ, or `word` may be an abbreviation. */
 export function nearestWord(word: string, words: readonly string[]): string | undefined {
   const typed = word.toLowerCase();
-  const synonym = synonyms.get(typed);
-  if (synonym !== undefined && words.includes(synonym)) return synonym;
+  return nearestSpelling(typed, words, (length) => Math.ceil(length / 3)) ?? completeWord(typed, words);
+}
+
+/** `maxEdits` gets the length of the longer word. */
+function nearestSpelling(
+  typed: string,
+  words: readonly string[],
+  maxEdits: (length: number) => number,
+): string | undefined {
   let nearest: string | undefined;
   let minDistance = Infinity;
   for (const candidate of words) {
     const distance = editDistance(typed, candidate.toLowerCase());
-    const maxDistance = Math.ceil(Math.max(typed.length, candidate.length) / 3);
+    const maxDistance = maxEdits(Math.max(typed.length, candidate.length));
     if (distance < minDistance && distance <= maxDistance && distance < candidate.length) {
       nearest = candidate;
       minDistance = distance;
     }
   }
-  if (nearest !== undefined) return nearest;
+  return nearest;
+}
+
+/** The shortest word that starts with `typed` or has a part that does, such as `redis-sentinel` for `sentinel`. */
+function completeWord(typed: string, words: readonly string[]): string | undefined {
   if (typed.length < 2) return undefined;
   const byLength = words.toSorted((a, b) => a.length - b.length);
-  const hasPrefix = (part: string) => part.toLowerCase().startsWith(typed);
+  const hasPrefix = (part: string): boolean => part.toLowerCase().startsWith(typed);
   return byLength.find(hasPrefix) ?? byLength.find((candidate) => candidate.split('-').some(hasPrefix));
 }
 
-/** Lists the alternatives to an unknown word. The closest match comes first, because the list can be long. */
+/** Lists the alternatives to an unknown word. The suggestion comes first, because the list can be long. */
 export function allowedInstead(word: string, words: readonly string[], list = words.join(', ')): string {
-  const nearest = nearestWord(word, words);
-  return nearest === undefined ? `allowed: ${list}` : `did you mean '${nearest}'? Allowed: ${list}`;
+  const meant = meantWord(word, words);
+  return meant === undefined ? `allowed: ${list}` : `did you mean '${meant}'? Allowed: ${list}`;
 }
 
 /** `; did you mean 'x'?` or nothing, for the end of an error message. */
 export function didYouMean(word: string, words: readonly string[]): string {
-  const nearest = nearestWord(word, words);
-  return nearest === undefined ? '' : `; did you mean '${nearest}'?`;
+  const meant = meantWord(word, words);
+  return meant === undefined ? '' : `; did you mean '${meant}'?`;
 }
 
 /** Counts insertions, deletions, substitutions and adjacent transpositions (optimal string alignment distance). */
