@@ -129,7 +129,7 @@ export type ListName = (typeof listNames)[number];
 
 const listSyntax = {
   name: 'list',
-  about: 'list workloads, systems, faults, environments, models, mutants or excuses',
+  about: 'list the workloads, systems, faults and other names to choose from',
   positionals: {
     what: choice('what to list', [...listNames, 'excuses', 'all'] as const),
   },

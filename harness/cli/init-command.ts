@@ -157,7 +157,7 @@ async function choicesOf(
       );
     return { object, language };
   }
-  const actions = 'your own guarantees, as assertions: a service, a job queue, an app';
+  const actions = 'your own guarantees, as assertions: a service or an app';
   const chosenObject = await choose(
     'What do you want to test?',
     isApplication ? { actions, ...aboutObjects } : { ...aboutObjects, actions },

@@ -8,12 +8,12 @@ import { parseArgs } from '../plan/flags/parse-args.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { commandNames, commands } from './commands.ts';
-import { commandHelp, introduction, overview } from './help/help.ts';
+import { commandHelp, firstScreen, overview } from './help/help.ts';
 
 /** Runs the command of `argv` and returns the exit code. Throws UsageError before anything has an effect. `onOut` gets its `--out`. */
 export async function parse(typed: readonly string[], onOut?: (directory: string) => void): Promise<number> {
   if (typed.length === 0) {
-    process.stderr.write(introduction());
+    process.stderr.write(firstScreen());
     return exitCodes.usage;
   }
   const [first, separator, ...incomplete] = typed;
@@ -26,8 +26,9 @@ export async function parse(typed: readonly string[], onOut?: (directory: string
   const asks = (...flags: readonly string[]) =>
     flags.some((flag) => argv.slice(0, end === -1 ? undefined : end).includes(flag));
   const showsAll = asks('--help-all');
-  if (showsAll || asks('--help', '-h'))
-    process.stdout.write(command === undefined ? overview(showsAll) : commandHelp(command, showsAll));
+  const asksForHelp = showsAll || asks('--help', '-h');
+  if (asksForHelp && command !== undefined) process.stdout.write(commandHelp(command, showsAll));
+  else if (asksForHelp) process.stdout.write(showsAll ? overview() : firstScreen());
   else if (asks('--version')) print(version());
   else if (name === '' || name.startsWith('-'))
     throw new UsageError('no command given; see faultline --help');

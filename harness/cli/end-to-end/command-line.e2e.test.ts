@@ -432,7 +432,7 @@ describe('the faultline process', () => {
   });
 
   it('shows help with the exit codes, and its version', async () => {
-    const help = await place.start('--help');
+    const help = await place.start('--help-all');
     expect(help.stdout).toContain('254');
     expect(help.exitCode).toBe(0);
     expect((await place.start('--version')).stdout).toMatch(/^\d+\.\d+\.\d+$/);

@@ -1,5 +1,6 @@
 // Every example in the help is accepted, and the examples that describe tests can be planned.
 
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { isQuick } from '../../../checkers/sample-size.fixture.ts';
 import { fuzzOptionsFromFlags } from '../../campaigns/fuzz/fuzz-options.ts';
@@ -8,6 +9,7 @@ import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { testSyntax } from '../../plan/flags/test-options.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { configFromFlags } from '../../plan/settings/config-flags.ts';
+import { root } from '../../repository/documents.fixture.ts';
 import { checkOptionsOf } from '../arguments/check-argument.ts';
 import { checkSyntax } from '../arguments/check-arguments.ts';
 import { clusterAction, clusterSyntax } from '../arguments/cluster-arguments.ts';
@@ -53,8 +55,17 @@ it.each(['test', 'gate'])('%s --help leads with --nemesis and --time-limit', asy
   expect(stdout).toMatch(new RegExp(`\\d+ more flags: faultline ${name} --help-all$`));
 });
 
-it.each(['--help', '--help-all'])('faultline %s names every command', async (flag) => {
-  const { stdout } = await project.start(flag);
+it('the first screen fits 80 by 24 with the prompt, and ends with the index of the manual', async () => {
+  const { stdout } = await project.start('--help');
+  expect((await project.start()).stderr).toBe(stdout);
+  const lines = stdout.split('\n');
+  expect(lines.pop()).toBe(`Manual: ${join(root, 'docs/README.md')}`);
+  expect(lines.filter((line) => line.length > 80)).toEqual([]);
+  expect(lines.length).toBeLessThanOrEqual(22);
+});
+
+it('faultline --help-all names every command', async () => {
+  const { stdout } = await project.start('--help-all');
   expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(listed.map(({ name }) => name)));
   expect(stdout).not.toContain('shrink');
 });

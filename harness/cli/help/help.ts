@@ -2,6 +2,7 @@
 
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
 import { exitCodeMeanings } from '../../core/exit-codes.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import type { Flag, Flags } from '../../plan/flags/flag.ts';
 import { runnable, wrappedProse } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';
@@ -9,41 +10,50 @@ import { type Command, commandGroups, commands } from '../commands.ts';
 import { type Example, firstExamples, helpPages, mainCommands } from './help-pages.ts';
 import { nameSection } from './name-section.ts';
 
+const usage = 'Usage: faultline <command> [flags]';
+
 const summary =
   'Faultline tests distributed systems: it runs a workload, injects faults, and checks the recorded history for consistency violations.';
 
-/** For a command line without arguments. */
-export function introduction(): string {
-  const columns = helpWidth();
+/** Fits a terminal of 80 by 24, with the prompt after it. */
+export function firstScreen(): string {
+  const columns = Math.min(helpWidth(), 80);
+  const main = mainCommands.flatMap((name) => commands.filter((command) => command.name === name));
   return page([
+    usage,
     wrappedText(summary, columns),
-    examplesSection(firstExamples, columns),
-    'All commands: faultline --help',
+    nameSection('Everyday commands', main, columns),
+    'Start with "faultline init", or try "faultline test register".',
+    [
+      'Examples and flags of a command: faultline <command> --help',
+      'All commands and the exit codes: faultline --help-all',
+      manualLine(),
+    ].join('\n'),
   ]);
 }
 
-export function overview(showsAll: boolean): string {
+export function overview(): string {
   const columns = helpWidth();
-  const main = mainCommands.flatMap((name) => commands.filter((command) => command.name === name));
-  const groups = Object.entries(commandGroups).map(
-    ([title, group]) => [title, group.filter(({ isHidden }) => isHidden !== true)] as const,
+  const groups = Object.entries(commandGroups).map(([title, group]) =>
+    nameSection(
+      title,
+      group.filter(({ isHidden }) => isHidden !== true),
+      columns,
+    ),
   );
-  const others = groups.map(([title, group]) => ({
-    name: title,
-    about: group.flatMap((command) => (main.includes(command) ? [] : [command.name])).join(', '),
-  }));
-  const lists = showsAll
-    ? groups.map(([title, group]) => nameSection(title, group, columns))
-    : [nameSection('Main commands', main, columns), nameSection('Other commands', others, columns)];
   const codes = exitCodeMeanings.map(([code, about]) => ({ name: String(code).padStart(3), about }));
   return page([
-    'Usage: faultline <command> [flags]',
+    usage,
     wrappedText(summary, columns),
-    ...lists,
+    ...groups,
     examplesSection(firstExamples, columns),
     nameSection('Exit codes', codes, columns),
-    `Help for one command: faultline <command> --help${showsAll ? '' : '\nAll commands, described: faultline --help-all'}`,
+    `Examples and flags of a command: faultline <command> --help\n${manualLine()}`,
   ]);
+}
+
+function manualLine(): string {
+  return `Manual: ${scriptPath('../docs/README.md')}`;
 }
 
 export function commandHelp(command: Command, showsAll: boolean): string {
