@@ -60,8 +60,11 @@ it('is unknown for unreadable or missing messages only if an adapter declares Ra
     judgeRaft(undefined, { plan: { declaresRaft: true }, ...facts } as JudgedRun).judgement?.result;
   expect(declared({ raftObstacle })).toEqual({
     validity: 'unknown',
-    summary: 'no Raft message could be read: the nodes sent TLS records; turn it off',
+    summary:
+      'no Raft message could be read: the nodes sent TLS records; turn it off; or, with no change to the store, replace `raft: true` with `availableWithMajority: true` in the adapter to check what clients see',
   });
+  const maelstrom = { declaresRaft: true, config: { bin: './node', raft: true } };
+  expect(declared({ plan: maelstrom })?.summary).toContain('remove --raft');
   expect(declared({})?.validity).toBe('unknown');
   expect(judgeRaft(undefined, { plan: { isKnownRaft: true }, raftObstacle } as JudgedRun)).toEqual({
     events: [expect.objectContaining({ excuse: 'unseen-raft' })],
@@ -131,6 +134,7 @@ it.each<[string, Json, Json, string]>([
     expect(validity).toBe('unknown');
     expect(summary).toContain(`no Raft ${kind} was understood`);
     expect(summary).toContain(shape);
+    expect(summary).toContain('availableWithMajority: true');
     expect(JSON.stringify(c.events)).not.toContain('secret');
   },
 );

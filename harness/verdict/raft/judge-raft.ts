@@ -27,7 +27,7 @@ import { asOneCheck, excusedEvent, type Judgement, toleratedEvent, withItems } f
 import { raftCheck } from '../signatures.ts';
 import { circumstancesOf } from './circumstances.ts';
 import { withStaleSenders } from './stale-terms.ts';
-import { noMessagesText, unreadKindsText, unreadMessagesText } from './unread-raft.ts';
+import { noMessagesText, unreadKindsText, unreadMessagesText, withClientsOnlyAdvice } from './unread-raft.ts';
 
 export function raftFindingsOf(
   recording: RaftRecording | undefined,
@@ -53,10 +53,7 @@ export function judgeRaft(
 ): RaftOutcome {
   const { plan, raftUnseen, raftObstacle } = run;
   if (!isHeldToRaft(plan)) return { events: findings === undefined ? [] : raftWarnings(findings, ofClients) };
-  const judgement =
-    findings === undefined
-      ? asOneCheck(raftCheck, { validity: 'unknown', summary: noMessagesText(raftObstacle) }, noEvidence)
-      : judgeFindings(findings, run);
+  const judgement = findings === undefined ? judgeSilence(run) : judgeFindings(findings, run);
   if (judgement.result.validity !== 'unknown') return { judgement };
   const hasUnread = raftObstacle !== undefined || (findings?.unread ?? 0) > 0;
   if (raftUnseen !== undefined && !hasUnread) return notChecked(raftUnseen);
@@ -70,6 +67,11 @@ function notChecked(reason: string): RaftOutcome {
 
 function gap(what: string, ruling: Ruling): readonly ExcusedEvent[] {
   return excusedEvent(what, `not checked: ${what}`, ruling);
+}
+
+function judgeSilence({ plan, raftObstacle }: JudgedRun): Judgement {
+  const summary = withClientsOnlyAdvice(noMessagesText(raftObstacle), plan);
+  return asOneCheck(raftCheck, { validity: 'unknown', summary }, noEvidence);
 }
 
 function judgeFindings(findings: RaftFindings, run: JudgedRun): Judgement {
@@ -145,7 +147,8 @@ function raftWarnings(
   );
 }
 
-function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }: JudgedRun): CheckResult {
+function resultOf(findings: RaftFindings, { plan, raftObstacle }: JudgedRun): CheckResult {
+  const { allow = [] } = plan;
   const { messages, unreadKinds, breaches } = findings;
   const {
     overview: _onlyForReports,
@@ -158,13 +161,15 @@ function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }
   const forbidden = breaches.filter(({ rule }) => !allow.includes(rule));
   if (forbidden.length > 0)
     return { ...invalidResult(forbidden), details: { ...details, breaches: forbidden } };
-  if (unreadKinds.length > 0)
-    return { validity: 'unknown', summary: unreadKindsText(findings, raftObstacle), details };
+  if (unreadKinds.length > 0) {
+    const summary = withClientsOnlyAdvice(unreadKindsText(findings, raftObstacle), plan);
+    return { validity: 'unknown', summary, details };
+  }
   const minority = findings.doubts.find(({ what }) => what === minorityDoubt);
   const isAllowed = allow.some((rule) => rule.endsWith('-without-majority'));
   if (minority && !isAllowed && findings.unreadExamples?.some(({ hasUnreadEntries }) => hasUnreadEntries)) {
-    const summary = `${minority.why}; map the entries with \`raftMessage\` in the adapter`;
-    return { validity: 'unknown', summary, details };
+    const problem = `${minority.why}; map the entries with \`raftMessage\` in the adapter`;
+    return { validity: 'unknown', summary: withClientsOnlyAdvice(problem, plan), details };
   }
   const unchecked = `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`;
   if (messages === 0) return { validity: 'unknown', summary: unchecked, details };
