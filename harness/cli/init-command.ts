@@ -87,7 +87,10 @@ async function initNamed(name: string, force: boolean): Promise<void> {
     return initDirectory({ name, files: labFiles(name), hint, ignored: `${name}/`, force });
   }
   if (name !== goExample) return initSystem(name, force);
-  const hint = `First: ${existsSync('go.mod') ? '' : 'go mod init my-store && '}go mod tidy`;
+  const hint = [
+    `Fuzzing can find known bugs of the library; see ${name}/store.mjs.`,
+    `First: ${existsSync('go.mod') ? '' : 'go mod init my-store && '}go mod tidy`,
+  ].join('\n');
   return initDirectory({ name, files: goExampleFiles(), hint, ignored: `${name}/server`, force });
 }
 

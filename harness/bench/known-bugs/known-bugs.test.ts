@@ -3,6 +3,7 @@ import type { Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { validTrial } from '../../campaigns/fuzz/campaign.fixture.ts';
 import { migrateReleasedLine } from '../../campaigns/released/fuzz/trial-line.ts';
+import { goExample, goExampleFiles } from '../../templates/go-example.ts';
 import { compactionsOf } from './compactions.ts';
 import { campaigns, type ObservedFinding } from './known-bugs.ts';
 
@@ -74,3 +75,12 @@ function released(kind: string, clause: string): Partial<ObservedFinding> {
   );
   return { violations, counts: { [kind]: 1 } };
 }
+
+it("the hashicorp-raft template links to each of the library's known bugs", () => {
+  const bugs = campaigns({ sources: '', cache: '' }).flatMap(({ goTemplate, bugs }) =>
+    goTemplate === goExample ? bugs : [],
+  );
+  const known = new Set(bugs.map(({ about }) => /^#(\d+)/.exec(about)?.[1]));
+  const adapter = goExampleFiles().find(({ path }) => path.endsWith('store.mjs'))?.text ?? '';
+  expect(adapter.match(/(?<=raft\/issues\/)\d+/g)).toEqual([...known]);
+});

@@ -9,6 +9,8 @@
 //	GET  /raft/status       any node answers with its term, role, indexes and a hash of its state
 //	POST /raft/join?id=ID, /raft/leave?id=ID, /raft/transfer?id=ID
 //	POST /raft/snapshot     any node takes one
+//
+// Before you look for a finding's cause here, see the library's known bugs 695, 696 and 697 in store.mjs.
 package main
 
 import (

@@ -1,4 +1,29 @@
 // The Faultline adapter for server.go.
+//
+// Even unchanged, this store can fail `faultline fuzz` and `faultline gate`, because hashicorp/raft
+// has three known bugs. Faultline finds them in version 1.1.2, which Debian 12 has. They were
+// reported in 2026, so expect them in newer versions too, unless their issues name a fix.
+//
+// https://github.com/hashicorp/raft/issues/695: a heartbeat races with the main loop.
+//   Symptom: "n3's term decreased without a restart". The race can also make logs diverge.
+//   To go on: accept that one finding until a date, in faultline.config.mjs:
+//     expectedViolations: [
+//       { signature: 'invariant: term-decreased', reason: 'hashicorp/raft#695', until: 'YYYY-MM-DD' },
+//     ],
+//   Remove `fallback: true` from that file, or else `faultline fuzz` ignores it.
+//
+// https://github.com/hashicorp/raft/issues/696: a leadership transfer never ends.
+//   Symptom: "did not recover", and writes fail with "leadership transfer in progress".
+//   To go on: fuzz with --except transfer.
+//
+// https://github.com/hashicorp/raft/issues/697: a former leader installs snapshots forever.
+//   Symptom: "did not catch up", "did not recover" or "a healthy majority served nothing", and
+//   one node logs "Installed remote snapshot" over and over.
+//   To go on: fuzz with --except snapshot --settings snapshotEntries=8192. Your Snapshot and
+//   Restore are then hardly tested, so also fuzz without these flags, and read each finding.
+//
+// For a gate, set `except` and `settings` in the `fuzz` entry of faultline.config.mjs. Do not add
+// the stalls of 696 and 697 to expectedViolations: that would accept your own stalls too.
 import { execFileSync } from 'node:child_process';
 
 const folder = import.meta.dirname;
