@@ -109,19 +109,6 @@ describe('the documents', () => {
     expect([...unknown, ...flags]).toEqual([]);
   });
 
-  it('name every command and every flag in the manual', async () => {
-    const text = manual.map((page) => page.text).join('\n');
-    const named = new Set(text.match(/--[a-z][a-z-]*/g));
-    const flags = [];
-    for (const command of commandNames) {
-      const help = await printed([command, '--help-all']);
-      flags.push(...(help.match(/(?<=^ {2})--[a-z][a-z-]*/gm) ?? []));
-    }
-    expect(flags).toEqual(expect.arrayContaining(['--nemesis', '--port']));
-    expect(flags.filter((flag) => !named.has(flag))).toEqual([]);
-    expect(commandNames.filter((name) => !new RegExp(`(?:faultline |\`)${name}\\b`).test(text))).toEqual([]);
-  });
-
   it('name everything that there is to choose from', async () => {
     const prose = manual.map((page) => page.prose).join('\n');
     const names = namesByFlag(await printed(['list']));

@@ -1,6 +1,6 @@
 // The arguments of commands about existing runs.
 
-import { choice, number, text, toggle } from '../../plan/flags/flag.ts';
+import { choice, number, showingDefault, text, toggle } from '../../plan/flags/flag.ts';
 import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
 import { defaults, testOptions } from '../../plan/flags/test-options.ts';
 import { checkerFlags } from './checker-flags.ts';
@@ -10,7 +10,7 @@ const positionals = {
 };
 
 /** Has no default value, because an explicit --out means that the run must be in that directory. */
-const out = text(`directory for results [${defaults.out}]`);
+const out = showingDefault(text('directory for results'), defaults.out);
 
 const system = { ...text('the adapter to use for a run from another machine'), placeholder: 'FILE' };
 

@@ -3,10 +3,10 @@
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
 import { exitCodeMeanings } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import type { Flag, Flags } from '../../plan/flags/flag.ts';
 import { runnable, wrappedProse } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';
 import { type Command, commandGroups, commands } from '../commands.ts';
+import { argumentEntries, flagEntries, formatSummary, formatUsage, visibleFlags } from './command-entries.ts';
 import { type Example, firstExamples, helpPages, mainCommands } from './help-pages.ts';
 import { nameSection } from './name-section.ts';
 
@@ -57,20 +57,11 @@ function manualLine(): string {
 }
 
 export function commandHelp(command: Command, showsAll: boolean): string {
-  const { name, about, positionals, groups = {} } = command;
-  const flags = Object.fromEntries(
-    Object.entries<Flag>(command.flags).filter(([, { isHidden }]) => isHidden !== true),
-  );
+  const { name, groups = {} } = command;
+  const flags = visibleFlags(command);
   const { examples = [], commonFlags } = helpPages[name] ?? {};
   const columns = helpWidth();
-  const usage = Object.entries(positionals).map(([positional, { missing, isList }]) => {
-    const label = isList ? `${positional}...` : positional;
-    return missing === undefined ? `[${label}]` : `<${label}>`;
-  });
-  const described = Object.entries(positionals).map(([each, { describe }]) => ({
-    name: each,
-    about: describe,
-  }));
+  const described = argumentEntries(command);
   const sections: readonly (readonly [title: string, names: readonly string[]])[] =
     commonFlags === undefined
       ? [['Flags', Object.keys(flags)]]
@@ -87,8 +78,8 @@ export function commandHelp(command: Command, showsAll: boolean): string {
   });
   const hidden = Object.keys(flags).length - shown.size;
   return page([
-    ['Usage: faultline', name, ...usage, ...(shown.size === 0 ? [] : ['[flags]'])].join(' '),
-    wrappedProse(`${about.charAt(0).toUpperCase()}${about.slice(1)}.`, columns),
+    `Usage: ${formatUsage(command)}`,
+    wrappedProse(formatSummary(command), columns),
     examplesSection(examples, columns),
     ...(described.length === 0 ? [] : [nameSection('Arguments', described, columns)]),
     ...flagSections,
@@ -115,36 +106,4 @@ function fitted(command: string, columns: number): string {
   return wrappedText(joined, columns - 6)
     .replaceAll('\n', ' \\\n    ')
     .replaceAll('\u00a0', ' ');
-}
-
-function flagEntries(flags: Flags, names: readonly string[]) {
-  return names.map((name) => {
-    const flag = flags[name] as Flag;
-    const { alias = '', describe } = flag;
-    return {
-      name: `${alias.length === 1 ? `-${alias}, ` : ''}--${name} ${placeholderOf(name, flag)}`.trimEnd(),
-      about: alias.length > 1 ? `${describe}; also --${alias}` : describe,
-    };
-  });
-}
-
-/** For flags that are not settings, which declare their own. */
-const placeholders: Readonly<Record<string, readonly string[]>> = {
-  DIR: ['out', 'dir'],
-  FILE: ['config', 'checker', 'orders', 'report'],
-  DURATION: ['fuzz', 'budget', 'time-budget'],
-  'A,B': ['nemesis', 'allow', 'nodes'],
-  N: ['seed', 'threads'],
-  RANGE: ['seeds'],
-  'I/N': ['shard'],
-  ID: ['image'],
-  JSON: ['initial'],
-  'NAME=VALUE': ['settings'],
-};
-
-function placeholderOf(name: string, { kind, placeholder }: Flag): string {
-  if (kind === 'switch') return '';
-  if (placeholder !== undefined) return placeholder;
-  if (kind === 'number') return 'N';
-  return Object.keys(placeholders).find((label) => placeholders[label]?.includes(name)) ?? 'NAME';
 }

@@ -13,10 +13,11 @@ import { runningSettings, settingGroups } from './settings.ts';
 const rows = Object.values(settingGroups).flatMap((table) => Object.entries(table));
 
 function referenceRow(name: string, setting: Setting): string {
-  const { flag, type, help, link, usedBy } = setting;
+  const { flag, alias, type, help, link, usedBy } = setting;
   const usage = `\`${`--${flag} ${type.placeholder}`.trim()}\``;
+  const linked = link === undefined ? usage : `[${usage}](${link})`;
   const cells = [
-    link === undefined ? usage : `[${usage}](${link})`,
+    alias === undefined ? linked : `${linked}, or \`--${alias}\``,
     `\`${name in runningSettings ? 'running.' : ''}${name}\``,
     type.choices === undefined ? help : `${help}: ${type.choices.join(', ')}`,
     defaultText(setting) ?? '',
@@ -25,14 +26,21 @@ function referenceRow(name: string, setting: Setting): string {
   return `| ${cells.join(' | ')} |\n`;
 }
 
+function referenceSection(title: string, table: Readonly<Record<string, Setting>>): string {
+  const header = '| flag | in a config | meaning | default | used by |\n|---|---|---|---|---|\n';
+  const lines = Object.entries(table).map(([name, setting]) => referenceRow(name, setting));
+  return `## ${title}\n\n${header}${lines.join('')}\n`;
+}
+
 describe('the settings table', () => {
   it('equals the reference in the manual (vitest --update rewrites it)', async () => {
     const path = join(root, 'docs/reference/settings.md');
-    const header = '| flag | in a config | meaning | default | used by |\n|---|---|---|---|---|\n';
-    const [before, rest] = readFileSync(path, 'utf8').split(header);
-    expect(rest).toBeDefined();
-    const table = rows.map(([name, setting]) => referenceRow(name, setting)).join('');
-    await expect(`${before}${header}${table}${rest?.replace(/^(?:\|.*\n)*/, '')}`).toMatchFileSnapshot(path);
+    const page = readFileSync(path, 'utf8');
+    // The introduction and the last section are written by hand.
+    const introduction = page.slice(0, page.indexOf('## '));
+    const variables = page.slice(page.indexOf('## Environment variables'));
+    const sections = Object.entries(settingGroups).map(([title, table]) => referenceSection(title, table));
+    await expect([introduction, ...sections, variables].join('')).toMatchFileSnapshot(path);
   });
 
   it('uses each name, flag and alias once', () => {
