@@ -125,7 +125,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
     },
     ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build, needsDocker: !isExample })]),
   ];
-  await using _lock = await lockProject();
+  await using _ = await lockProject();
   const replaced = provisionalStore();
   const existing = files
     .map(({ path }) => path)
@@ -184,7 +184,7 @@ interface ExampleDirectory {
 
 /** Writes a Go server and its adapter. */
 async function initDirectory({ name, files, hint, ignored, force }: ExampleDirectory): Promise<void> {
-  await using _lock = await lockProject();
+  await using _ = await lockProject();
   if (existsSync(name) && !force)
     throw new UsageError(`init: ${name}/ already exists; use --force to overwrite its files`);
   await writeFiles(files);
@@ -215,7 +215,7 @@ function describeGate(adapter: string, replaced: GatedStore | undefined): void {
 }
 
 async function initGate(ci: CiServer, system: string | undefined, force: boolean): Promise<void> {
-  await using _lock = await lockProject();
+  await using _ = await lockProject();
   const project = inspectProject();
   // The workflow is for the project in this directory, not for one further up.
   const config = provisionalStore() === undefined ? configIn('.') : undefined;
@@ -292,7 +292,7 @@ async function initSystem(name: string, force: boolean): Promise<void> {
   const bundled = firstTestOf(entry);
   const size = nodes.max === 1 ? '--nodes 1 --nemesis kill' : '--nodes 3';
   const path = `${name}.mjs`;
-  await using _lock = await lockProject();
+  await using _ = await lockProject();
   if (existsSync(path) && !force)
     throw new UsageError(`init: ${path} already exists; use --force to overwrite it`);
   await writeFiles([{ path, text: asWritten(await readFile(scriptPath(file), 'utf8')) }]);

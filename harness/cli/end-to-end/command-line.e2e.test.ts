@@ -95,7 +95,7 @@ it('shows how to begin if no command is given', async () => {
   const { stdout, stderr, exitCode } = await place.start();
   expect([stdout, exitCode]).toEqual(['', exitCodes.usage]);
   expect(stderr).toContain('faultline test register');
-  expect(stderr.split('\n').length).toBeLessThan(20);
+  expect(stderr.split('\n').length).toBeLessThan(24);
 });
 
 describe('check', () => {

@@ -9,7 +9,7 @@ vi.mock('../../terminal/prompt.ts', async (original) => ({
 
 it("init's questions fit 80 columns", async () => {
   const pressEnter = () => new PassThrough().end('\n') as unknown as typeof process.stdin;
-  using _stdin = vi.spyOn(process, 'stdin', 'get').mockImplementation(pressEnter);
+  using _ = vi.spyOn(process, 'stdin', 'get').mockImplementation(pressEnter);
   await using project = await commandDirectory();
   const { stderr, exitCode } = await project.start('init');
   expect(stderr).toMatch(/What do you want to test\?.*actions.*Which language/s);

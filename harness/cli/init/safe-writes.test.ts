@@ -26,12 +26,12 @@ it('of several inits at once, one writes the configuration, and the others say t
   expect(stdout.mock.calls.filter(([line]) => line === `Written: ${configPath}\n`)).toHaveLength(1);
   const gated = storeOfConfig(await readFile(configPath, 'utf8'))?.system;
   const ungated = stderr.mock.calls.map(([line]) => /does not name\s(\S+),/.exec(String(line))?.[1]);
-  expect([gated, ...ungated].sort()).toEqual(names.map((name) => `./${name}.mjs`).sort());
+  expect([gated, ...ungated].map(String).sort()).toEqual(names.map((name) => `./${name}.mjs`).sort());
   expect((await readdir('.')).sort()).toEqual([configPath, ...names.map((name) => `${name}.mjs`)].sort());
 });
 
 it('a lock that stays is named in the error', async () => {
-  await using _held = await lockProject();
+  await using _ = await lockProject();
   await expect(lockProject(0)).rejects.toThrow(`rmdir ${lockPath}`);
 });
 

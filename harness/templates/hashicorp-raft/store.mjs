@@ -5,8 +5,9 @@
 // reported in 2026, so expect them in newer versions too, unless their issues name a fix.
 //
 // https://github.com/hashicorp/raft/issues/695: a heartbeat races with the main loop.
-//   Symptom: "n3's term decreased without a restart". The race can also make logs diverge.
-//   To go on: accept that one finding until a date, in faultline.config.mjs:
+//   Symptom: "n3's term decreased without a restart". More rarely, logs diverge, or a node "had
+//   stored" an entry "and then asked for votes" without it.
+//   To go on: accept the decreasing term until a date, in faultline.config.mjs:
 //     expectedViolations: [
 //       { signature: 'invariant: term-decreased', reason: 'hashicorp/raft#695', until: 'YYYY-MM-DD' },
 //     ],
@@ -18,9 +19,9 @@
 //
 // https://github.com/hashicorp/raft/issues/697: a former leader installs snapshots forever.
 //   Symptom: "did not catch up", "did not recover" or "a healthy majority served nothing", and
-//   one node logs "Installed remote snapshot" over and over.
-//   To go on: fuzz with --except snapshot --settings snapshotEntries=8192. Your Snapshot and
-//   Restore are then hardly tested, so also fuzz without these flags, and read each finding.
+//   one node logs "Installed remote snapshot" over and over. That node may also list old members.
+//   To go on: remove `takeSnapshot` below, and fuzz with --settings snapshotEntries=8192. That
+//   leaves your Snapshot and Restore untested, so also fuzz with snapshots, and read each finding.
 //
 // For a gate, set `except` and `settings` in the `fuzz` entry of faultline.config.mjs. Do not add
 // the stalls of 696 and 697 to expectedViolations: that would accept your own stalls too.

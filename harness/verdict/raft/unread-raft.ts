@@ -4,12 +4,12 @@ import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { mappingHint } from '../../../checkers/raft/reading/mapping-hint.ts';
 import { raftLogVariable } from '../../facts/raft-roles.ts';
 import type { Obstacle } from '../../traffic/payload.ts';
-import type { JudgedPlan } from '../excuses/excuse.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
 
 const writeThemDown = `have the nodes append their messages to the file in ${raftLogVariable}`;
 
 /** Ends the text of a check that is unknown because messages were unreadable. A Maelstrom node has no adapter. */
-export function withClientsOnlyAdvice(problem: string, { config }: Pick<JudgedPlan, 'config'>): string {
+export function withClientsOnlyAdvice(problem: string, { config }: JudgedRun['plan']): string {
   const change =
     config !== undefined && 'bin' in config
       ? 'remove --raft'
