@@ -95,7 +95,7 @@ it('shows how to begin if no command is given', async () => {
   const { stdout, stderr, exitCode } = await place.start();
   expect([stdout, exitCode]).toEqual(['', exitCodes.usage]);
   expect(stderr).toContain('faultline test register');
-  expect(stderr.split('\n').length).toBeLessThan(20);
+  expect(stderr.split('\n').length).toBeLessThan(24);
 });
 
 describe('check', () => {
@@ -432,7 +432,7 @@ describe('the faultline process', () => {
   });
 
   it('shows help with the exit codes, and its version', async () => {
-    const help = await place.start('--help');
+    const help = await place.start('--help-all');
     expect(help.stdout).toContain('254');
     expect(help.exitCode).toBe(0);
     expect((await place.start('--version')).stdout).toMatch(/^\d+\.\d+\.\d+$/);

@@ -2,65 +2,66 @@
 
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
 import { exitCodeMeanings } from '../../core/exit-codes.ts';
-import type { Flag, Flags } from '../../plan/flags/flag.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { runnable, wrappedProse } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';
 import { type Command, commandGroups, commands } from '../commands.ts';
+import { argumentEntries, flagEntries, formatSummary, formatUsage, visibleFlags } from './command-entries.ts';
 import { type Example, firstExamples, helpPages, mainCommands } from './help-pages.ts';
 import { nameSection } from './name-section.ts';
+
+const usage = 'Usage: faultline <command> [flags]';
 
 const summary =
   'Faultline tests distributed systems: it runs a workload, injects faults, and checks the recorded history for consistency violations.';
 
-/** For a command line without arguments. */
-export function introduction(): string {
-  const columns = helpWidth();
+/** Fits a terminal of 80 by 24, with the prompt after it. */
+export function firstScreen(): string {
+  const columns = Math.min(helpWidth(), 80);
+  const main = mainCommands.flatMap((name) => commands.filter((command) => command.name === name));
   return page([
+    usage,
     wrappedText(summary, columns),
-    examplesSection(firstExamples, columns),
-    'All commands: faultline --help',
+    nameSection('Everyday commands', main, columns),
+    'Start with "faultline init", or try "faultline test register".',
+    [
+      'Examples and flags of a command: faultline <command> --help',
+      'All commands and the exit codes: faultline --help-all',
+      manualLine(),
+    ].join('\n'),
   ]);
 }
 
-export function overview(showsAll: boolean): string {
+export function overview(): string {
   const columns = helpWidth();
-  const main = mainCommands.flatMap((name) => commands.filter((command) => command.name === name));
-  const groups = Object.entries(commandGroups).map(
-    ([title, group]) => [title, group.filter(({ isHidden }) => isHidden !== true)] as const,
+  const groups = Object.entries(commandGroups).map(([title, group]) =>
+    nameSection(
+      title,
+      group.filter(({ isHidden }) => isHidden !== true),
+      columns,
+    ),
   );
-  const others = groups.map(([title, group]) => ({
-    name: title,
-    about: group.flatMap((command) => (main.includes(command) ? [] : [command.name])).join(', '),
-  }));
-  const lists = showsAll
-    ? groups.map(([title, group]) => nameSection(title, group, columns))
-    : [nameSection('Main commands', main, columns), nameSection('Other commands', others, columns)];
   const codes = exitCodeMeanings.map(([code, about]) => ({ name: String(code).padStart(3), about }));
   return page([
-    'Usage: faultline <command> [flags]',
+    usage,
     wrappedText(summary, columns),
-    ...lists,
+    ...groups,
     examplesSection(firstExamples, columns),
     nameSection('Exit codes', codes, columns),
-    `Help for one command: faultline <command> --help${showsAll ? '' : '\nAll commands, described: faultline --help-all'}`,
+    `Examples and flags of a command: faultline <command> --help\n${manualLine()}`,
   ]);
+}
+
+function manualLine(): string {
+  return `Manual: ${scriptPath('../docs/README.md')}`;
 }
 
 export function commandHelp(command: Command, showsAll: boolean): string {
-  const { name, about, positionals, groups = {} } = command;
-  const flags = Object.fromEntries(
-    Object.entries<Flag>(command.flags).filter(([, { isHidden }]) => isHidden !== true),
-  );
+  const { name, groups = {} } = command;
+  const flags = visibleFlags(command);
   const { examples = [], commonFlags } = helpPages[name] ?? {};
   const columns = helpWidth();
-  const usage = Object.entries(positionals).map(([positional, { missing, isList }]) => {
-    const label = isList ? `${positional}...` : positional;
-    return missing === undefined ? `[${label}]` : `<${label}>`;
-  });
-  const described = Object.entries(positionals).map(([each, { describe }]) => ({
-    name: each,
-    about: describe,
-  }));
+  const described = argumentEntries(command);
   const sections: readonly (readonly [title: string, names: readonly string[]])[] =
     commonFlags === undefined
       ? [['Flags', Object.keys(flags)]]
@@ -77,8 +78,8 @@ export function commandHelp(command: Command, showsAll: boolean): string {
   });
   const hidden = Object.keys(flags).length - shown.size;
   return page([
-    ['Usage: faultline', name, ...usage, ...(shown.size === 0 ? [] : ['[flags]'])].join(' '),
-    wrappedProse(`${about.charAt(0).toUpperCase()}${about.slice(1)}.`, columns),
+    `Usage: ${formatUsage(command)}`,
+    wrappedProse(formatSummary(command), columns),
     examplesSection(examples, columns),
     ...(described.length === 0 ? [] : [nameSection('Arguments', described, columns)]),
     ...flagSections,
@@ -105,36 +106,4 @@ function fitted(command: string, columns: number): string {
   return wrappedText(joined, columns - 6)
     .replaceAll('\n', ' \\\n    ')
     .replaceAll('\u00a0', ' ');
-}
-
-function flagEntries(flags: Flags, names: readonly string[]) {
-  return names.map((name) => {
-    const flag = flags[name] as Flag;
-    const { alias = '', describe } = flag;
-    return {
-      name: `${alias.length === 1 ? `-${alias}, ` : ''}--${name} ${placeholderOf(name, flag)}`.trimEnd(),
-      about: alias.length > 1 ? `${describe}; also --${alias}` : describe,
-    };
-  });
-}
-
-/** For flags that are not settings, which declare their own. */
-const placeholders: Readonly<Record<string, readonly string[]>> = {
-  DIR: ['out', 'dir'],
-  FILE: ['config', 'checker', 'orders', 'report'],
-  DURATION: ['fuzz', 'budget', 'time-budget'],
-  'A,B': ['nemesis', 'allow', 'nodes'],
-  N: ['seed', 'threads'],
-  RANGE: ['seeds'],
-  'I/N': ['shard'],
-  ID: ['image'],
-  JSON: ['initial'],
-  'NAME=VALUE': ['settings'],
-};
-
-function placeholderOf(name: string, { kind, placeholder }: Flag): string {
-  if (kind === 'switch') return '';
-  if (placeholder !== undefined) return placeholder;
-  if (kind === 'number') return 'N';
-  return Object.keys(placeholders).find((label) => placeholders[label]?.includes(name)) ?? 'NAME';
 }
