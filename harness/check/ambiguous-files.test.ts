@@ -317,6 +317,12 @@ it.each([
   expect(await checkText(rows.join('\n'))).toMatch(expected);
 });
 
+it('an ordinary verdict is not cut, although it has a hint', async () => {
+  const text = await checkText(jsonLines(on('orders/1234', 'write', 4), on('orders/1234', 'read', null)));
+  expect(text).toMatch(/^INVALID: stale read.*--nil-reads unknown does the same/);
+  expect(text).not.toContain('In full');
+});
+
 it('a verdict stays short, and the lines below it have the rest', async () => {
   const errors = Array.from({ length: 36 }, (_each, n) =>
     failing('read', `shard ${'ghijklmnopqr'[n % 12]} moved to port ${7000 + n}`),
@@ -326,7 +332,7 @@ it('a verdict stays short, and the lines below it have the rest', async () => {
     await checkText(jsonLines(...errors, on(key, 'write', 4), on(key, 'read')))
   ).split('\n');
   expect(verdict).toMatch(/^INVALID: stale read.*not checked/);
-  expect(verdict.length).toBeLessThan(300);
+  expect(verdict.length).toBeLessThan(400);
   expect(below.filter((line) => line.endsWith('moved to port N (3 times)'))).toHaveLength(12);
   expect(below.join('\n')).toMatch(/In full: .*missed the write of 4/);
 });

@@ -6,7 +6,8 @@ import type { TestRun } from '../run-directory/finished-run.ts';
 import type { Verdict } from '../verdict/ending.ts';
 import { reasonOf } from '../verdict/verdict-sentence.ts';
 
-const maxLength = 299;
+/** The longest explanation of a short key's violation fits, with its hints. */
+const maxLength = 399;
 
 /** First counts the unchecked parts instead of naming them. A claim that is still too long is cut, and repeated in a note. */
 export function shortenVerdict(

@@ -20,6 +20,10 @@ import { declinedPull } from './arguments/pull-consent.ts';
 type DoctorFlags = ClusterFlags & { readonly json: boolean; readonly yes: boolean };
 
 export async function doctorOfRunning(flags: DoctorFlags): Promise<number> {
+  if (['local', 'sim', 'docker'].includes(flags.env))
+    throw new UsageError(
+      `--env ${flags.env}: remove this flag, since "faultline doctor" checks local, sim and docker together`,
+    );
   const { provider, nodes } = await findCluster(flags);
   await requirePullConsent(flags);
   const seen = await provider.attached?.look(nodes);

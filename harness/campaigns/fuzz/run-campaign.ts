@@ -146,7 +146,7 @@ export async function runCampaign(
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
       onDeferred: (trial, cause) => say(`${trialName(trial)} ${deferralTexts[cause]}, so it will run again`),
-      onUnsettled: (trial) => recorder.omissions.push(unsettledDoubt(trial)),
+      onUnsettled: (trial) => recorder.omissions.push(unsettledTrial(trial)),
       withAcceptance: (line) => withAcceptance(line, prepared),
       onInterrupted: (trial) => recorder.keepInterrupted(trial),
       async record(trial, ran, isFromCorpus) {
@@ -203,7 +203,7 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
   };
 }
 
-function unsettledDoubt(trial: PlannedTrial): Omission {
+function unsettledTrial(trial: PlannedTrial): Omission {
   return {
     level: 'warning',
     kind: 'other',

@@ -21,7 +21,7 @@ export function findConfig(start: string): string | undefined {
   for (const directory of directoriesFrom(start)) {
     const found = configIn(directory);
     if (found !== undefined) {
-      refuseAmongResults(found);
+      refuseAmongResults(found, `add --config ${found}`);
       return found;
     }
     if (existsSync(join(directory, '.git'))) return undefined;
@@ -34,14 +34,12 @@ export function configIn(directory: string): string | undefined {
 }
 
 /** Results may come from an untrusted source, and a configuration file can execute code. */
-export function refuseAmongResults(config: string): void {
-  const directory = directoriesFrom(dirname(config)).find((each) =>
+export function refuseAmongResults(path: string, remedy: string): void {
+  const directory = directoriesFrom(dirname(path)).find((each) =>
     results.some((name) => existsSync(join(each, name))),
   );
   if (directory === undefined) return;
-  throw new UsageError(
-    `${config}: is inside the results directory ${directory}; to use it anyway, add --config ${config}`,
-  );
+  throw new UsageError(`${path}: is inside the results directory ${directory}; to use it anyway, ${remedy}`);
 }
 
 /** The directory and its ancestors. */

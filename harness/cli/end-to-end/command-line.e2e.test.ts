@@ -98,6 +98,12 @@ it('shows how to begin if no command is given', async () => {
   expect(stderr.split('\n').length).toBeLessThan(24);
 });
 
+it('doctor says that --env docker needs no flag', async () => {
+  const { stderr, exitCode } = await place.start('doctor', '--env', 'docker');
+  expect(exitCode).toBe(exitCodes.usage);
+  expect(stderr).toContain('--env docker: remove this flag');
+});
+
 describe('check', () => {
   it('exits 0 for a valid history and names what was checked', async () => {
     const { stdout, exitCode } = await place.start(

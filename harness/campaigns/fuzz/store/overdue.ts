@@ -31,11 +31,11 @@ export function isStuckSince(trial: Recorded, time: number): boolean {
   const ms = (history.time(history.length - 1) - time) / nanosPerMs;
   if (ms >= (plan.recoveryTimeoutMs ?? 0) / 4) return false;
   const timeline = new Timeline(history, plan, []);
-  if (hasRecovered(trial)) return timeline.timeOf('final') <= time && !hasAnsweredSince(history, time);
+  if (isInFinalPhase(trial)) return timeline.timeOf('final') <= time && !hasAnsweredSince(history, time);
   return timeline.lastWriteAt(history.length) <= time && hasWaited(trial, Math.max(ms, shortWaitMs));
 }
 
-export function hasRecovered({ history, plan }: Recorded): boolean {
+export function isInFinalPhase({ history, plan }: Recorded): boolean {
   return new Timeline(history, plan, []).indexOf('final') !== Infinity;
 }
 

@@ -5,7 +5,7 @@ import { readSavedRun } from '../../../run-directory/read-run.ts';
 import { readActivity } from '../../../terminal/activity-file.ts';
 import { samplingLabel } from '../../../terminal/run-status.ts';
 import type { DeferralCause, TrialControl } from '../fuzz-target.ts';
-import { hasRecovered, isOverdue, isStuckSince } from './overdue.ts';
+import { isInFinalPhase, isOverdue, isStuckSince } from './overdue.ts';
 
 export const timeWasUp = "stopped when the campaign's time was up";
 const wasInDoubt = 'stopped to be settled later';
@@ -69,14 +69,14 @@ export class TrialStop implements Disposable {
     }, doubtPollMs);
   }
 
-  /** Stops the trial if it has been stalled since the previous call. One that measures the store must first have recovered. */
+  /** Stops the trial if it has been stalled since the previous call. One that measures the store must first reach its final phase. */
   async ifStuck(isMeasuring: boolean): Promise<void> {
     const directory = this.#locate();
     if (directory === undefined || this.#state !== 'running') return;
     const trial = await readSavedRun(directory).catch(() => undefined);
     if (trial === undefined || trial.history.length === 0) return;
     const isStuck = this.#lastTime !== undefined && isStuckSince(trial, this.#lastTime);
-    if (isStuck && (!isMeasuring || hasRecovered(trial))) this.now(wasStalled, true);
+    if (isStuck && (!isMeasuring || isInFinalPhase(trial))) this.now(wasStalled, true);
     this.#lastTime = trial.history.time(trial.history.length - 1);
   }
 

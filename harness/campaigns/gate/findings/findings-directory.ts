@@ -44,7 +44,7 @@ export function findingPath(directory: string, name: string): string {
 export async function readFindings(directory: string): Promise<readonly NamedFinding[]> {
   const files = (await readdir(directory).catch(() => [])).filter((file) => /\.json$/i.test(file)).sort();
   // Like a configuration file, a finding can execute code.
-  if (files.length > 0) refuseAmongResults(directory);
+  if (files.length > 0) refuseAmongResults(directory, 'move the project out of that directory');
   return Promise.all(
     files.map(async (file) => {
       const path = join(directory, file);
