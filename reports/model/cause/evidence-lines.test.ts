@@ -57,6 +57,12 @@ it('prints one possible cause, and every fact', () => {
   ]);
 });
 
+it('leaves out a reply whose code is unknown', () => {
+  const step: Step = { time: 1, kind: 'message', from: 'n1', text: '' };
+  const highlights = [{ text: 'n1 answered operation 2', step }];
+  expect(evidenceParagraphs({ highlights, diagrams: [], gaps: [] })).toEqual([]);
+});
+
 it('shows logs only if there is no possible cause', () => {
   const logs = [{ title: "n3's log", lines: ['voting'] }];
   const textsWith = (guess?: string) =>

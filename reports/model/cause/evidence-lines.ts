@@ -141,7 +141,10 @@ export function debugCommand(directory: string, moment: string): string {
 export function evidenceParagraphs(evidence: Evidence, historyGuess?: string): readonly Paragraph[] {
   // Further guesses tend to restate the first, and the report has them.
   const guess = evidence.highlights.find(({ isGuess }) => isGuess);
-  const shown = evidence.highlights.filter((each) => !each.isGuess || each === guess);
+  // Without its code, a reply only repeats one of the steps.
+  const shown = evidence.highlights.filter((each) =>
+    each.isGuess ? each === guess : each.step.kind !== 'message' || each.step.code !== undefined,
+  );
   const highlights = distinctHighlights({ ...evidence, highlights: shown });
   return [
     ...(historyGuess === undefined ? [] : [{ text: guessText(historyGuess), items: [] }]),
