@@ -35,7 +35,7 @@ import {
   refuseOwnRegister,
   storeForWorkflow,
 } from './init/project-config.ts';
-import { lockProject, writeAtomically } from './init/safe-writes.ts';
+import { lockProject, writeProjectFile } from './init/safe-writes.ts';
 
 const aboutObjects = Object.fromEntries(
   Object.entries(firstObjects).map(([name, { about }]) => [name, about]),
@@ -251,7 +251,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
 
 async function writeFiles(files: readonly GeneratedFile[]): Promise<void> {
   for (const { path, text } of files) {
-    await writeAtomically(path, text);
+    await writeProjectFile(path, text);
     process.stdout.write(`Written: ${path}\n`);
   }
 }

@@ -143,8 +143,7 @@ async function minimize(given: Arguments): Promise<WhyResult> {
       await printMinimized(question, explained.directory, { ...explained.cause, notes, evidence: shown });
       return minimizedResult(explained.sentence, explained.directory);
     }
-    if (explained.outcome === 'canceled')
-      return notReplayed(question, args.signature, interruption.by() !== undefined);
+    if (explained.outcome === 'canceled') return notReplayed(question, interruption.by() !== undefined);
     if (explained.outcome === 'error')
       throw new EnvironmentError(`the run cannot be repeated: ${explained.reason}`);
     const changed = explained.directory === undefined ? [] : await changedInputs(path, explained.directory);
@@ -196,12 +195,10 @@ function choiceLines(run: FocusedRun): readonly string[] {
 }
 
 /** Until a rerun is smaller, the best result is the run itself. */
-async function notReplayed(
-  question: Question,
-  signature: string | undefined,
-  isInterrupted: boolean,
-): Promise<WhyResult> {
+async function notReplayed(question: Question, isInterrupted: boolean): Promise<WhyResult> {
   const { run, directory, suggestNext } = question;
+  // Without it, `keep` would take the violation that an earlier `why` has minimized.
+  const signature = signaturesIn(run).length > 1 ? signatureOf(mainViolation(run) ?? {}) : undefined;
   const note = `${stopText(isInterrupted)} before a smaller run was found.`;
   printOriginal(question, note, [`Next:    ${await suggestNext(directory, signature)}`]);
   return { verdict: 'violation', sentence: violationSentence(run, false), ...locationOf(directory) };

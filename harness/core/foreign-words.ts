@@ -17,6 +17,7 @@ export const synonyms: Readonly<Record<string, readonly string[]>> = {
   '--repeat': ['--count', '--repeat-each', '--test-count'],
   '--time-limit': ['--duration', '--time', '--for'],
   '--for': ['--duration', '--time', '--time-limit', '--fuzztime'],
+  '--time-budget': ['--budget', '--time-limit'],
   '--jobs': ['--workers', '--max-workers', '--parallel'],
   '--concurrency': ['--vus', '--clients'],
   '--rate': ['--rps'],

@@ -116,10 +116,12 @@ function testsClause(runs: readonly TestOutcome[], { isRepetition, ended }: Gate
   const tests = listedOutcomes(runs);
   const counts = `${plural(tests.length, isRepetition === true ? 'run' : 'test')}: ${countsText(tests)}`;
   const left = runs.filter(({ state }) => state === 'not-run');
-  if (left.length === 0 || (ended !== 'budget' && ended !== 'failure')) return counts;
   // A saved finding may have had only some of its runs.
-  const what = tests.some(({ state }) => state === 'not-run') ? '' : `${plural(left.length, 'run')} `;
-  return `${counts} (${what}skipped by ${ended === 'budget' ? '--budget' : '--until-failure'})`;
+  const areWholeTests = left.length === tests.filter(({ state }) => state === 'not-run').length;
+  const flag = ended === 'budget' ? '--budget' : '--until-failure';
+  const why = ended === 'budget' || ended === 'failure' ? `skipped by ${flag}` : undefined;
+  if (!areWholeTests) return `${counts} (${plural(left.length, 'run')} ${why ?? 'missing'})`;
+  return left.length === 0 || why === undefined ? counts : `${counts} (${why})`;
 }
 
 /** For each row of the gate's list, the run that decides it. */

@@ -125,7 +125,11 @@ function exception(
     ...(covered.length > 0 ? [`${accepted} of ${plural(countTests(covered), 'test')}`] : []),
     ...(isFuzzed ? [`${trials} of ${plural(campaign.trials, 'fuzz trial')}`] : []),
   ];
-  return { name, status: 'met', detail: `occurred in ${counts.join(' and ')}` };
+  return {
+    name,
+    status: 'met',
+    detail: `${entry.signature === undefined ? '' : `${entry.signature} `}occurred in ${counts.join(' and ')}`,
+  };
 }
 
 /** The required faults and workloads that no test has, as a campaign names them. */

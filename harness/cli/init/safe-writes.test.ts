@@ -1,13 +1,14 @@
-import { lstat, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { link, lstat, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
+import { needsLinux } from '../../core/needs-linux.fixture.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { storeOfConfig } from '../../templates/config-file.ts';
 import { initSyntax } from '../commands.ts';
 import { initCommand } from '../init-command.ts';
 import { configPath } from './project-config.ts';
-import { lockPath, lockProject, writeAtomically } from './safe-writes.ts';
+import { lockPath, lockProject, writeProjectFile } from './safe-writes.ts';
 
 beforeEach(async () => {
   const [before, project] = [process.cwd(), await mkdtemp(join(tmpdir(), 'faultline-init-'))];
@@ -38,7 +39,27 @@ it('a lock that stays is named in the error', async () => {
 it('a file is overwritten through its symlink', async () => {
   await writeFile('shared.mjs', 'old');
   await symlink('shared.mjs', configPath);
-  await writeAtomically(configPath, 'new');
+  await writeProjectFile(configPath, 'new');
   expect((await lstat(configPath)).isSymbolicLink()).toBe(true);
   expect(await readFile('shared.mjs', 'utf8')).toBe('new');
+});
+
+it('a symlink to a file that is still missing creates that file', async () => {
+  await symlink('shared.mjs', configPath);
+  await writeProjectFile(configPath, 'new');
+  expect(await readFile('shared.mjs', 'utf8')).toBe('new');
+});
+
+it('an overwritten file keeps its mode and its other links', async () => {
+  await writeFile(configPath, 'old', { mode: 0o600 });
+  await link(configPath, 'other.mjs');
+  await writeProjectFile(configPath, 'new');
+  expect((await lstat(configPath)).mode & 0o777).toBe(0o600);
+  expect(await readFile('other.mjs', 'utf8')).toBe('new');
+});
+
+it('a directory in which no lock can be made is used without one', async (context) => {
+  needsLinux(context, 'a directory that refuses root too');
+  process.chdir('/proc');
+  await expect(lockProject(0)).resolves.toBeDefined();
 });

@@ -1,6 +1,7 @@
 // Lets several `init` commands run at once in one directory, beside commands that read their files.
 
-import { mkdir, realpath, rename, rmdir, writeFile } from 'node:fs/promises';
+import { lstatSync } from 'node:fs';
+import { mkdir, rename, rmdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../../core/errors.ts';
@@ -16,7 +17,9 @@ export async function lockProject(timeoutMs = 10_000): Promise<AsyncDisposable> 
       await mkdir(lockPath);
       return { [Symbol.asyncDispose]: () => rmdir(lockPath) };
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+      // A directory that takes no new entry may still have writable files and subdirectories.
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST')
+        return { [Symbol.asyncDispose]: async () => {} };
     }
     await sleep(pollIntervalMs);
   }
@@ -25,11 +28,11 @@ export async function lockProject(timeoutMs = 10_000): Promise<AsyncDisposable> 
   );
 }
 
-/** A reader finds the old text or the new one, never a part. A symlink keeps pointing to the file. */
-export async function writeAtomically(path: string, text: string): Promise<void> {
+/** A reader never finds part of a new file. An existing one is written in place, so that it keeps its mode, owner and links. */
+export async function writeProjectFile(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
-  const target = await realpath(path).catch(() => path);
-  const temporary = `${target}.${process.pid}.tmp`;
+  if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) return writeFile(path, text);
+  const temporary = `${path}.${process.pid}.tmp`;
   await writeFile(temporary, text);
-  await rename(temporary, target);
+  await rename(temporary, path);
 }

@@ -50,6 +50,7 @@ it('all runs of a finding count as one test', () => {
   expect(concluded([valid, attempt('violation'), undefined]).reason).toBe('1 test: 1 invalid');
   expect(gateHeadline(concluded([valid, attempt('unknown')]))).toBe('1 of 1 test reached no verdict');
   expect(gateHeadline(concluded([valid, undefined]))).toBe('1 of 1 test did not finish');
+  expect(concluded([valid, undefined]).reason).toMatch(/^1 test: 1 valid \(1 run missing\)/);
   const cut = gateOf(
     [
       [lostWrite(1), valid],
