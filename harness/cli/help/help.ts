@@ -25,7 +25,7 @@ export function firstScreen(): string {
     nameSection('Everyday commands', main, columns),
     'Start with "faultline init", or try "faultline test register".',
     [
-      'Examples and flags of a command: faultline <command> --help',
+      'Examples and flags of a command, such as test: faultline test --help',
       'All commands and the exit codes: faultline --help-all',
       manualLine(),
     ].join('\n'),
@@ -48,7 +48,7 @@ export function overview(): string {
     ...groups,
     examplesSection(firstExamples, columns),
     nameSection('Exit codes', codes, columns),
-    `Examples and flags of a command: faultline <command> --help\n${manualLine()}`,
+    `Examples and flags of a command, such as test: faultline test --help\n${manualLine()}`,
   ]);
 }
 
