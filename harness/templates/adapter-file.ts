@@ -37,7 +37,7 @@ const registerFunctions = `  // read returns the value, or null if the key is ab
   // cas is optional, and returns whether it swapped.
   cas: ({ url }, key, from, to, signal) =>
     request(url, { f: 'cas', key, value: [from, to] }, signal),
-  // Its false means that the value differed, so any other refusal is a violation.
+  // false must mean that the value differed: any other refusal is a violation.
   strictCas: true,
   // delete is optional. With it, Faultline checks that deleted keys stay deleted.
   delete: ({ url }, key, signal) => request(url, { f: 'delete', key }, signal),

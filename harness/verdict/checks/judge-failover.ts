@@ -41,7 +41,8 @@ export function judgeFailover(
     .map((span) => isolationOf(span, spans, run, leaders));
   const isLeaderKnown = liveClaims(leaders).isWatched || isolations.some(({ hasLeader }) => hasLeader);
   const shown = isLeaderKnown ? leaderReplaced(isolations) : eachNodeSpared(isolations, plan.nodes);
-  if (shown !== undefined) return { items: [shown], events: [] };
+  // A fixed primary has no successor, so an apparent one means that the leader was inferred wrongly.
+  if (shown !== undefined && !expectsNoFailover(plan)) return { items: [shown], events: [] };
   // A run that was stopped has not tried all that it would have.
   if (isPartial) return { items: [], events: [] };
   const hasClaims = leaders.some(({ term, isInferred }) => term !== undefined && !isInferred);
@@ -126,12 +127,17 @@ function eachNodeSpared(
   return met(failoverGoal, detail, { count: 1, unit: 'failovers' });
 }
 
+/** `--failover-timeout` overrides the adapter's `fixedPrimary`. */
+function expectsNoFailover({ hasFixedPrimary, failoverTimeoutMs }: JudgedRun['plan']): boolean {
+  return hasFixedPrimary === true && failoverTimeoutMs === 0;
+}
+
 function whyNot(
   isolations: readonly Isolation[],
   { isLeaderKnown, hasClaims }: { readonly isLeaderKnown: boolean; readonly hasClaims: boolean },
   plan: JudgedRun['plan'],
 ): string {
-  if (plan.hasFixedPrimary && plan.failoverTimeoutMs === 0) return 'the adapter has `fixedPrimary: true`';
+  if (expectsNoFailover(plan)) return 'the adapter has `fixedPrimary: true`';
   const [longest] = isolations
     .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
     .toSorted((a, b) => b.seconds - a.seconds);
