@@ -26,9 +26,9 @@ it.each<[MemoryKvOptions, RegExp]>([
   [{ lostShare: 0.05 }, /watches delivered/],
   [{ deletes: 'boolean', lostShare: 0.05 }, /watches delivered/],
   [{ firstRevision: '449348000000000000', lostShare: 0.05 }, /watches delivered/],
-  [{ versions: 'counters', lostShare: 0.05 }, /; \d+ lists matched the writes: /],
-  [{ versions: 'etags', lostShare: 0.05 }, /; \d+ lists matched the writes: /],
-  [{ versions: 'etags', calls: ['get', 'create'] }, /; no read was stale: /],
+  [{ versions: 'counters', lostShare: 0.05 }, /; \d+ lists matched the writes\./],
+  [{ versions: 'etags', lostShare: 0.05 }, /; \d+ lists matched the writes\./],
+  [{ versions: 'etags', calls: ['get', 'create'] }, /; no read was stale\./],
   [{ calls: ['put', 'watch'] }, /; revisions never decreased and \d+ watches delivered/],
 ])('a correct store is valid, and the verdict claims what was checked: %j', async (options, claim) => {
   const text = verdictText(await runOn(memoryKv(options)));
