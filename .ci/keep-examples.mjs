@@ -1,6 +1,6 @@
 // Keeps the examples that this version's manual and `init` offer, so that later versions are tested with them. `npm version` runs it.
 
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import esbuild from 'esbuild';
@@ -17,6 +17,16 @@ const compiledModules = {
     }),
 };
 
+// A fixture finds the repository from its own location, and not from the bundle's.
+const ownLocations = {
+  name: 'own-locations',
+  setup: (build) =>
+    build.onLoad({ filter: /\.fixture\.ts$/ }, ({ path }) => {
+      const url = JSON.stringify(pathToFileURL(path).href);
+      return { loader: 'ts', contents: readFileSync(path, 'utf8').replaceAll('import.meta.url', url) };
+    }),
+};
+
 const outfile = join(dist, 'keep-examples.js');
 await esbuild.build({
   stdin: {
@@ -29,7 +39,7 @@ await esbuild.build({
   platform: 'node',
   target: 'node20.19',
   packages: 'external',
-  plugins: [compiledModules],
+  plugins: [compiledModules, ownLocations],
 });
 const { initExamples, keepExamples, manualExamples } = await import(pathToFileURL(outfile).href);
 rmSync(outfile);

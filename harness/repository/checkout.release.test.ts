@@ -1,7 +1,8 @@
-// A maintainer edits the register in a copy of this checkout, and runs commands without building.
+// A maintainer works in a copy of this checkout: prepares a release, edits the register, and runs commands without
+// building.
 
 import { existsSync } from 'node:fs';
-import { appendFile, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -9,7 +10,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { root } from './documents.fixture.ts';
 
 const copied =
-  '.ci dist harness cluster checkers workloads reports docker package.json package-lock.json tsconfig.json';
+  '.ci dist harness cluster checkers workloads reports docker docs README.md package.json package-lock.json tsconfig.json';
 const source = 'cluster/built-in/state-machine/register.ts';
 const original = await readFile(join(root, source), 'utf8');
 const slow = { timeout: 600_000 };
@@ -26,6 +27,19 @@ beforeAll(async () => {
 });
 
 afterAll(() => rm(cwd, { recursive: true, force: true }));
+
+it('keeps the examples of the manual and of init for a release', slow, async () => {
+  const kept = join(cwd, 'harness/released/testdata');
+  await rm(kept, { recursive: true });
+  await mkdir(kept);
+  await execa('node', ['.ci/keep-examples.mjs'], { cwd });
+  const { version } = JSON.parse(await readFile(join(cwd, 'package.json'), 'utf8'));
+  const sources = JSON.parse(await readFile(join(kept, `${version}.json`), 'utf8')).map(
+    (each) => each.source,
+  );
+  expect(sources).toContain('faultline init --object register');
+  expect(sources).toContainEqual(expect.stringMatching(/^docs\/adapters\.md/));
+});
 
 it('runs nothing if the build fails, and says where', slow, async () => {
   await edit('const = 1;\n');
