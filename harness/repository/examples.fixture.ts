@@ -173,11 +173,15 @@ export async function runAsShown(command: string, cwd: string, bin: string): Pro
     const { exitCode, stdout, stderr } = await runCommand(command, cwd, bin);
     return { exitCode, stdout, stderr };
   }
-  // Faultline writes `npx` before the commands that it suggests if npm has started it.
   const env = {
+    // The pages show a user's terminal, and CI gets a log instead.
+    CI: '',
+    GITHUB_ACTIONS: '',
+    TERM: 'xterm',
     NO_COLOR: '1',
     SHELL: '/bin/sh',
     BIN: bin,
+    // Faultline writes `npx` before the commands that it suggests if npm has started it.
     npm_lifecycle_event: npx === undefined ? '' : 'start',
   };
   const line = `stty cols 80; exec node "$BIN" ${args} </dev/null 2>&3`;
