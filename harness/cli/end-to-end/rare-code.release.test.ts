@@ -36,7 +36,7 @@ describe.skipIf(!canRun)('a store whose compaction drops concurrent writes', { t
     expect(fuzzed.exitCode).toBe(exitCodes.violation);
 
     const { stdout } = await start(/faultline (why \S+)/.exec(text)?.[1] ?? '');
-    expect(stdout).toContain('delay threads of n1 (in main.store.install)');
+    expect(stdout).toMatch(/Delay threads of n1 \(in .*main\.store\.install/);
     expect(stdout).toContain('in main.(*store).write at store.go');
   });
 
