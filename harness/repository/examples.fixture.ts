@@ -147,9 +147,10 @@ export function startsNodes({ command }: Example): boolean {
   return !/^faultline check | --dry-run/.test(command);
 }
 
-/** The example's command, without the second run of a simulated violation unless its output shows that. */
+/** The example's command, without the second run of a simulated store's violation unless its output shows that. */
 export function withoutRerun({ command, exitCode, output }: Example): string {
-  const reruns = exitCode === exitCodes.violation && /^faultline test .*--env sim/.test(command);
+  const isSimulatedStore = /^faultline test .*--env sim/.test(command) && / --(?:system|bin) /.test(command);
+  const reruns = exitCode === exitCodes.violation && isSimulatedStore;
   return reruns && !output.includes('Reproducible') ? `${command} --without rerun` : command;
 }
 

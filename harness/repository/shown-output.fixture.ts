@@ -52,11 +52,11 @@ function normalize(text: string): string {
     .trim();
 }
 
-/** The first words of the verdict, or else of the output, and the command that it suggests. */
+/** The first two words of the verdict, or else of the output, and the command that it suggests. */
 function outline(output: string): string {
   const headline = /^(?:VALID|INVALID|UNKNOWN)\b.*/m.exec(output)?.[0] ?? output;
   const next = /^Next: +(?:npx )?(faultline \w+)/m.exec(output)?.[1];
-  return [...normalize(headline).split(' ').slice(0, 3), next].join(' ');
+  return [...normalize(headline).split(' ').slice(0, 2), next].join(' ');
 }
 
 function rewritePage({ source, command, output }: ShownOutput, printed: string): void {
