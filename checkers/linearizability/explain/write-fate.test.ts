@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
-import { phase, type ScriptedOp, scripted } from '../../history/scripted-history.fixture.ts';
+import { fault, phase, type ScriptedOp, scripted } from '../../history/scripted-history.fixture.ts';
 import type { Json } from '../../json.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
 import { check } from '../check.ts';
 
-/** `n1 write 1`, `n2 read` of an absent key, `n1 cas [1,2]`, `n1 write 9 other` on another key, or `final`. */
+/** `n1 write 1`, `n2 read` of an absent key, `n1 cas [1,2]`, `n1 write 9 other` on another key, `restart` or `final`. */
 function eventsOf(call: string): ScriptedOp[] {
   if (call === 'final') return [...phase('final')];
+  if (call === 'restart') return fault('kill', 'applied', 'all', { nodes: { n1: { now: 'dead' } } });
   const [node = '', f = '', text, key = 'k'] = call.split(' ');
   const value = text === undefined ? {} : { value: JSON.parse(text) as Json };
   return [
@@ -56,12 +57,57 @@ it.each([
   ],
   [
     'restarted nodes may lag until the next write',
-    `n2 write 1; n1 write 2; n1 write 9 other; final; ${everywhere('read')}; n1 write 3; n1 read 9 other`,
+    `n2 write 1; n1 write 2; n1 write 9 other; restart; final; ${everywhere('read')}; n1 write 3; n1 read 9 other`,
     'stale-read',
   ],
   [
     'they may not lag after it',
     `n1 write 1; n1 write 9 other; n1 write 2; final; n1 write 3 next; ${everywhere('read')}; n1 read 9 other`,
+    'lost-write',
+  ],
+  [
+    'without a restart, a write through another node does not vouch for a dropped key',
+    `n1 write 1; n3 write 2; n3 write 9 other; ${everywhere('read')}; n1 write 3; final; n1 read 9 other`,
+    'lost-write',
+  ],
+  [
+    'a store that has lagged may do so again after a restart',
+    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; ${everywhere('read')}; n1 write 2; n1 read 2`,
+    'stale-read',
+  ],
+  [
+    'so may one whose key is deleted later',
+    `n1 write 1; n1 read 1; restart; ${everywhere('read')}; n1 write 9 other; n1 delete; n1 read`,
+    'stale-read',
+  ],
+  [
+    'its lag must end with the next write to any key',
+    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; n1 read; n1 write 9 other; ${everywhere('read')}`,
+    'lost-write',
+  ],
+  [
+    'a follower may hear of that write late',
+    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; ${everywhere('read')}; n1 write 9 other; n2 read; n1 write 2`,
+    'stale-read',
+  ],
+  [
+    'the node that acknowledged it may not',
+    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; ${everywhere('read')}; n1 write 9 other; n1 read; n1 write 2`,
+    'lost-write',
+  ],
+  [
+    'unless it restarts again',
+    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; ${everywhere('read')}; n1 write 9 other; restart; n1 read; n1 write 2`,
+    'stale-read',
+  ],
+  [
+    'a node that never serves the key cannot hide its loss',
+    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; n4 write 9 other; ${everywhere('read')}; n1 write 2`,
+    'lost-write',
+  ],
+  [
+    'a restart excuses no cas',
+    `n1 write 1; n1 write 2; n2 read 1; ${everywhere('read 2')}; restart; n1 cas [1,3]`,
     'lost-write',
   ],
 ])('%s', async (_, calls, shape) => {

@@ -7,6 +7,8 @@ import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { sourcesOf, stateKeys } from '../shrink/direct-contradiction.ts';
 import { actor, type ExplanationInput, isBefore, isDone } from './explanation.ts';
+import { missedWrites } from './oldest-read.ts';
+import { isAfterKill, settledReads } from './restart-lag.ts';
 import { findSurvivingWrite } from './surviving-write.ts';
 
 export interface WriteFate {
@@ -26,6 +28,7 @@ const notLost: WriteFate = { isLost: false, foundBy: [] };
 export function fateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
   const fate = fateOnKey(input, newer);
   const finalIndex = finalIndexOf(input);
+  if (fate.isLost === true && mayLagAfterRestart(input, newer, fate.foundBy)) return notLost;
   if (fate.isLost === false || finalIndex === Infinity) return fate;
   // Unless a final read or a cas has found the old value, the keys that a run writes only once show more than this one.
   const settledAt = settledIndexOf(input.history, finalIndex);
@@ -37,8 +40,33 @@ export function fateOf<State>(input: ExplanationInput<State>, newer: Operation):
   const missed = input.all.filter((one) => isMissed(one) && isBefore(one, input.shrunk.culprit));
   // Other keys say nothing about a store that has dropped a single write.
   if (missed.length < 2) return fate;
-  const survivor = findSurvivingWrite(input.history, finalIndex, missed, input.shrunk.culprit);
+  // A restart may put a node far behind. Without one, only the node of the first missed write can vouch for the store.
+  const vouching = isAfterKill(input.history, newer, input.shrunk.culprit) ? missed : missed.slice(0, 1);
+  const survivor = findSurvivingWrite(input.history, finalIndex, vouching, input.shrunk.culprit);
   return survivor === undefined ? fate : { ...notLost, survivor };
+}
+
+/**
+ * Restarted nodes may answer from an old state until a write commits. Where the key's own history casts doubt on a loss, as an
+ * earlier stale read or a later delete does, the write must still be missing after that: on the node that acknowledged the later
+ * write, or on all nodes. Any other node may just not have heard of the commit yet.
+ */
+function mayLagAfterRestart<State>(
+  input: ExplanationInput<State>,
+  newer: Operation,
+  foundBy: readonly Operation[],
+): boolean {
+  const { history, model, all } = input;
+  const [first, last] = [foundBy[0], foundBy.at(-1)];
+  if (first === undefined || last === undefined) return false;
+  if (foundBy.some((one) => isCas(input, one)) || !isAfterKill(history, newer, last)) return false;
+  const evidence = new Set(foundBy);
+  const hasLagged = missedWrites(model, all).some(({ read }) => !evidence.has(read));
+  if (!hasLagged && restorersOf(input, newer).length === 0) return false;
+  const settled = settledReads(history, newer, notBefore(missesOf(input, newer), first));
+  if (settled.some(({ isOnWriter }) => isOnWriter)) return false;
+  const settledMisses = settled.map(({ read }) => read);
+  return !isGoneEverywhere(input, settledMisses);
 }
 
 /** After a restart, all nodes may lag until a write commits. This is where the first one of the final phase completes, if there is any. */
@@ -141,16 +169,18 @@ function fateGiven<State>(
 
 /** The observations of the culprit's value after `newer`, until another call could have restored that value, as a delete does. */
 function missesOf<State>(input: ExplanationInput<State>, newer: Operation): Operation[] {
-  const { model, all, shrunk } = input;
-  const restorers = sourcesOf(model, all, shrunk.culprit).filter(
-    ({ invokedAt }) => invokedAt > newer.invokedAt,
-  );
-  const restoredAt = minOf(restorers.map(({ invokedAt }) => invokedAt));
+  const { all, shrunk } = input;
+  const restoredAt = minOf(restorersOf(input, newer).map(({ invokedAt }) => invokedAt));
   if (restoredAt < shrunk.culprit.completedAt) return [];
   const old = needsOf(input, shrunk.culprit);
   return all.filter(
     (one) => isBefore(newer, one) && one.completedAt < restoredAt && needsOf(input, one) === old,
   );
+}
+
+/** The calls after `newer` that could have restored the culprit's value. */
+function restorersOf<State>({ model, all, shrunk }: ExplanationInput<State>, newer: Operation): Operation[] {
+  return sourcesOf(model, all, shrunk.culprit).filter(({ invokedAt }) => invokedAt > newer.invokedAt);
 }
 
 interface Survival {
