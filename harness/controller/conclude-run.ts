@@ -74,6 +74,7 @@ function gatherChecks(plan: TestPlan, state: RunState, isPartial: boolean): RunC
     statusLines,
     leaderLines,
     checker: plan.checker,
+    knownViolations: plan.continueAfter,
     isPartial,
     // In-memory runs are fuzz trials, and the fuzzer reruns failing ones many times.
     verdictOnly: state.directory.path === undefined || plan.environment.simulatesController === true,

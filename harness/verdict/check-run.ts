@@ -65,6 +65,8 @@ export interface RunChecks extends RecordedFacts {
   readonly checker: Checker;
   /** Additional checkers, reported after the main one. */
   readonly besides?: readonly Checker[];
+  /** The signatures and kinds of the violations behind which the checks look for others. */
+  readonly knownViolations?: readonly string[] | undefined;
   readonly isPartial: boolean;
   /** A version up to 0.3.0 made the run. */
   readonly isReleased?: boolean;
@@ -141,7 +143,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
         : judge(each)),
     );
   const workloadResult = judgements[0]?.result;
-  const ofRefusals = refusalChecker(plan, history, workloadResult);
+  const ofRefusals = refusalChecker(plan, history, workloadResult, checks.knownViolations ?? []);
   const refusals = ofRefusals && withIgnoredStatusFirst(await check(ofRefusals), history);
   // The workload's own check has counted the operations, so a valid result adds nothing.
   if (plan.strictCas && refusals && refusals.validity !== 'valid')

@@ -5,20 +5,24 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 
-/** The values are in the adapter, so the server only has to listen. */
-const adapter = (strictCas: boolean, refusesEvery: number) => `
-  const values = new Map();
-  let matches = 0;
+/** The values are in the adapter, so the server only has to listen. A stale read returns the key's previous value. */
+const adapter = (strictCas: boolean, refusesEvery: number, staleEvery = Infinity) => `
+  const [values, previous] = [new Map(), new Map()];
+  let [matches, reads] = [0, 0];
+  function write(node, key, value) {
+    previous.set(key, values.get(key));
+    values.set(key, value);
+  }
   const server = "require('net').createServer().listen(process.argv[1].split(':')[1])";
   export default {
     name: 'refusing',
     strictCas: ${strictCas},
     start: ({ listen }) => [process.execPath, '-e', server, listen.client],
-    read: (node, key) => values.get(key),
-    write: (node, key, value) => void values.set(key, value),
+    read: (node, key) => (++reads % ${staleEvery} === 0 && reads < 100 ? previous : values).get(key),
+    write,
     cas(node, key, from, to) {
       if (values.get(key) !== from || ++matches % ${refusesEvery} === 0) return false;
-      values.set(key, to);
+      write(node, key, to);
       return true;
     },
   };`;
@@ -42,5 +46,19 @@ describe.skipIf(process.platform !== 'linux')('a refused cas', { timeout: 400_00
     expect(stdout).toMatch(verdict);
     expect(exitCode).toBe(code);
     expect((await runIn(place.path, ['check', 'faultline-runs/latest'])).exitCode).toBe(code);
+  });
+
+  it.each([
+    ['is still checked behind known stale reads', 5, true],
+    ['is not blamed for a stale read', Infinity, false],
+  ])('%s', async (_, refusesEvery, isSpurious) => {
+    await place.writeAdapter(adapter(true, refusesEvery, 7));
+    const known = '--continue-after ["stale-read","reads-backwards","reads-disagree"]';
+    const test = await place.simulate(`register --system ./adapter.mjs ${flags} ${known}`);
+    const check = await runIn(place.path, ['check', 'faultline-runs/latest']);
+    for (const { stdout } of [test, check]) {
+      expect(stdout).toContain('stale read');
+      expect(stdout.includes('spurious cas failure')).toBe(isSpurious);
+    }
   });
 });
