@@ -12,7 +12,12 @@ import { type Spelling, SpellingSurvey } from './spelling.ts';
 
 export type Dialect = Spelling &
   ElectionHabits &
-  ReplyHabits & { readonly loggedChanges: readonly LoggedChange[]; readonly backlogs: Backlogs };
+  ReplyHabits & {
+    readonly loggedChanges: readonly LoggedChange[];
+    /** Some entry is a configuration, or has a field that is named after members. */
+    readonly mentionsMembers: boolean;
+    readonly backlogs: Backlogs;
+  };
 
 /** By the name of the group. If there is only one, all events belong to it. */
 export function* dialectsOf(events: Iterable<RaftEvent>): Sliced<ReadonlyMap<string, Dialect>> {
@@ -63,6 +68,7 @@ class Survey {
       ...elections,
       ...this.#replies.result(),
       loggedChanges: this.#changes.result(elections.voters.size),
+      mentionsMembers: this.#changes.mentionsMembers,
       backlogs: this.#backlogs,
     };
   }

@@ -7,7 +7,6 @@ export class Backlogs {
   readonly #sent = new Map<number, number>();
   /** By term, the highest commit index that cannot depend on an unsent change. */
   readonly #cleared = new Map<number, number>();
-  #hasConfigurations = false;
 
   add({ kind, message }: Transfer): void {
     if (kind !== 'send' || message.type !== 'append') return;
@@ -27,7 +26,6 @@ export class Backlogs {
 
   /** The leader of this term has sent a configuration entry with this index. */
   addConfiguration({ term, index }: Position): void {
-    this.#hasConfigurations = true;
     // The next change cannot begin before this one is committed.
     this.#clear(term, index - 1);
   }
@@ -37,6 +35,6 @@ export class Backlogs {
   }
 
   mayHideChange(term: number, commitIndex: number): boolean {
-    return this.#hasConfigurations && commitIndex > (this.#cleared.get(term) ?? -Infinity);
+    return commitIndex > (this.#cleared.get(term) ?? -Infinity);
   }
 }

@@ -95,11 +95,17 @@ export class ChangeSurvey {
     return marked;
   }
 
+  /** Whether the store may make a change that it never sends. An ordinary field counts too, since it may mark that change. */
+  get mentionsMembers(): boolean {
+    return [...this.#terms.values()].some(
+      ({ configurations, withFields }) => configurations.size > 0 || withFields.size > 0,
+    );
+  }
+
   /** In order of term and index. */
   result(voterCount: number): readonly LoggedChange[] {
-    const hasConfigurations = [...this.#terms.values()].some(({ configurations }) => configurations.size > 0);
     // Entries that were never sent hold at most one change, which lowers the majority only of an even number.
-    const doubtsMissingEntries = this.#hasUnreadEntries || (hasConfigurations && voterCount % 2 === 0);
+    const doubtsMissingEntries = this.#hasUnreadEntries || (this.mentionsMembers && voterCount % 2 === 0);
     const terms = [...this.#terms].filter(([term, entries]) => term > 0 && !this.#areFounding(term, entries));
     const changes: LoggedChange[] = [];
     // A leader may change the members only after it has committed an entry of its own term. Some stores write the members as that

@@ -234,8 +234,12 @@ export class Knowledge {
 
   /** Whether the leader may have committed this index with so few copies under a removal that no message shows. */
   mayHaveRemovedVoter(reign: Reign, index: number, copies: number): boolean {
-    const { backlogs } = this.dialect;
-    return backlogs.mayHideChange(reign.term, index) && this.#majorities.isEnoughAfterRemoval(copies, reign);
+    const { mentionsMembers, backlogs } = this.dialect;
+    return (
+      mentionsMembers &&
+      backlogs.mayHideChange(reign.term, index) &&
+      this.#majorities.isEnoughAfterRemoval(copies, reign)
+    );
   }
 
   /** A thread of a deposed leader may go on sending in the old term, from a log and a commit index that its successor has changed. */

@@ -83,6 +83,25 @@ it.each<[MemberMention, number]>([
   },
 );
 
+function beforeFirstChangeIsSent(execution: Execution): Execution | undefined {
+  const end = execution.trace.findIndex((event) => {
+    const message = event.kind === 'send' ? event.packet.message : undefined;
+    return message?.type === 'append' && message.entries.some(({ command }) => command === 'change');
+  });
+  return end < 0 ? undefined : { ...execution, trace: execution.trace.slice(0, end) };
+}
+
+it.each([
+  ['a commit', 2],
+  ['an election', 340],
+])('accepts %s under an unsent removal if every entry has a member ID', (_, seed) => {
+  const habits: Habit[] = [...correctScenario(seed).habits, 'four-nodes', 'changes-itself'];
+  const whole = execute({ seed, habits });
+  const execution = beforeFirstChangeIsSent(whole) ?? whole;
+  expect(checkExecution(execution, fullSpelling).breaches).not.toEqual([]);
+  expect(checkExecution(execution, { ...fullSpelling, memberMention: 'leader-id' }).breaches).toEqual([]);
+});
+
 it('accepts four nodes whose run ends just before a change is sent', { timeout: 120_000 }, () => {
   let checked = 0;
   for (const seed of seeds) {
@@ -92,13 +111,9 @@ it('accepts four nodes whose run ends just before a change is sent', { timeout: 
       'changes-itself',
       'restates-members',
     ];
-    const execution = execute({ seed, habits });
-    const end = execution.trace.findIndex((event) => {
-      const message = event.kind === 'send' ? event.packet.message : undefined;
-      return message?.type === 'append' && message.entries.some(({ command }) => command === 'change');
-    });
-    if (end < 0) continue;
-    const { breaches } = checkExecution({ ...execution, trace: execution.trace.slice(0, end) }, fullSpelling);
+    const execution = beforeFirstChangeIsSent(execute({ seed, habits }));
+    if (execution === undefined) continue;
+    const { breaches } = checkExecution(execution, fullSpelling);
     expect(
       breaches.map(({ rule }) => rule),
       `seed ${seed}`,

@@ -135,6 +135,10 @@ describe('the checker', { timeout }, () => {
     },
   );
 
+  it('accepts an unsent removal if the only sign of changing members is an ordinary field', () => {
+    expect(acceptsMentionsOfMembers(2502)).toBe('holds');
+  });
+
   it('notices repeated replies although requests were open at a restart', () => {
     expect(acceptsChangingMembers(703_669)).toBe('holds');
   });
