@@ -268,7 +268,7 @@ function unexpectedPasses(
     .map(({ reason }) => `an expected violation did not occur: ${reason}`);
 }
 
-/** The number of fuzz trials with a violation that this entry accepted. */
+/** The trials of the findings that were accepted with this entry's reason and date, which other entries may share. */
 export function trialsAcceptedBy(entry: ExpectedViolation, campaign: Campaign | undefined): number {
   return (campaign?.findings ?? [])
     .filter(({ accepted }) => accepted?.includes(acceptanceNote(entry)))

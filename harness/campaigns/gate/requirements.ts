@@ -2,9 +2,9 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import type { StatusRow } from '../../../reports/html/status-list.ts';
-import { type Campaign, newFindings } from '../fuzz/campaign.ts';
+import { type Campaign, type CampaignFinding, newFindings } from '../fuzz/campaign.ts';
 import { groupFindings } from '../fuzz/finding-groups.ts';
-import { type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
+import { acceptanceNote, accepts, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { imagesOf, missingImage, trialsAcceptedBy, trialsWith } from './conclude-gate.ts';
 import type { Gate, Policy } from './gate.ts';
 import { countTests } from './listed-tests.ts';
@@ -46,7 +46,7 @@ export function requirementsOf(
     ),
     ...thresholds(policy, tests),
     ...(image === undefined ? [] : [imageRequirement(image, tests, campaign)]),
-    ...expectedViolations.map((entry) => exception(entry, tests, campaign)),
+    ...expectedViolations.map((entry) => exception(entry, expectedViolations, tests, campaign)),
   ];
 }
 
@@ -103,6 +103,7 @@ function imageRequirement(image: string, tests: readonly TestOutcome[], campaign
 
 function exception(
   entry: ExpectedViolation,
+  entries: readonly ExpectedViolation[],
   tests: readonly TestOutcome[],
   campaign: Campaign | undefined,
 ): StatusRow {
@@ -116,20 +117,56 @@ function exception(
   if (covered.length === 0 && !isFuzzed)
     return { name, status: 'not checked', detail: 'no test with a verdict' };
   const rejected = covered.filter(({ state }) => state === 'violation');
-  const accepted = countTests(covered.filter(({ state }) => state === 'expected'));
   const [first] = rejected;
   const why = first?.note === undefined ? '' : `: ${first.note}`;
   if (first !== undefined)
     return { name, status: 'not met', detail: plural(countTests(rejected), 'invalid test') + why };
   const counts = [
-    ...(covered.length > 0 ? [`${accepted} of ${plural(countTests(covered), 'test')}`] : []),
-    ...(isFuzzed ? [`${trials} of ${plural(campaign.trials, 'fuzz trial')}`] : []),
+    ...(covered.length > 0 ? [testCountText(entry, covered)] : []),
+    ...(isFuzzed ? [trialCountText(entry, entries, campaign)] : []),
   ];
   return {
     name,
     status: 'met',
     detail: `${entry.signature === undefined ? '' : `${entry.signature} `}occurred in ${counts.join(' and ')}`,
   };
+}
+
+/** Such as `2 of 3 tests`. An upper bound if an earlier version did not record which violation a test had. */
+function testCountText(entry: ExpectedViolation, tests: readonly TestOutcome[]): string {
+  const invalid = tests.filter(({ attempt }) => attempt?.conclusion === 'violation');
+  const matching = invalid.filter(({ attempt }) => attempt?.violations.some((each) => accepts(entry, each)));
+  const unrecorded = invalid.filter(({ attempt }) => attempt?.violations.length === 0);
+  const count = countTests([...matching, ...unrecorded]);
+  const isExact = accepts(entry, undefined) || count === countTests(matching);
+  return `${isExact ? '' : 'at most '}${count} of ${plural(countTests(tests), 'test')}`;
+}
+
+/**
+ * Such as `2 of 30 fuzz trials`. A campaign has only a total for each signature, so this is an upper bound if the entry
+ * accepts several findings, which one trial may have, or if another entry may have accepted some of a finding's trials.
+ */
+function trialCountText(
+  entry: ExpectedViolation,
+  entries: readonly ExpectedViolation[],
+  { findings, trials }: Campaign,
+): string {
+  const entriesFor = (finding: CampaignFinding): readonly ExpectedViolation[] => {
+    const named = entries.filter((each) =>
+      accepts(each, { ...finding, shape: finding.kind ?? finding.signature }),
+    );
+    // A finding may lack the kind or the former signature by which it was accepted.
+    return named.length > 0
+      ? named
+      : entries.filter((each) => finding.accepted?.includes(acceptanceNote(each)));
+  };
+  const matching = findings.filter((each) => each.accepted !== undefined && entriesFor(each).includes(entry));
+  const count = Math.min(
+    trials,
+    matching.reduce((sum, each) => sum + each.trials, 0),
+  );
+  const isExact = matching.length <= 1 && matching.every((each) => entriesFor(each).length === 1);
+  return `${isExact ? '' : 'at most '}${count} of ${plural(trials, 'fuzz trial')}`;
 }
 
 /** The required faults and workloads that no test has, as a campaign names them. */

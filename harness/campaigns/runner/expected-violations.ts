@@ -2,7 +2,7 @@
 
 import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
-import { type Attempt, hasSignature, signatureOf, type Violation } from './attempt.ts';
+import { type Attempt, hasSignature, signatureOf, type Violation, type ViolationName } from './attempt.ts';
 
 /** A known violation. It applies to tests and fuzz trials that match all of the given properties. */
 export interface ExpectedViolation {
@@ -120,7 +120,11 @@ export function acceptanceNote({ until, reason }: ExpectedViolation): string {
   return `accepted until ${until}: ${reason}`;
 }
 
-function accepts({ kind, signature }: ExpectedViolation, violation: Violation | undefined): boolean {
+/** Compares only the kind and the signature. `violation` is undefined if an earlier version did not record it. */
+export function accepts(
+  { kind, signature }: ExpectedViolation,
+  violation: ViolationName | undefined,
+): boolean {
   if (violation === undefined) return kind === undefined && signature === undefined;
   const { shape = 'other' } = violation;
   if (signature !== undefined && !hasSignature(violation, signature)) return false;
