@@ -35,7 +35,7 @@ it('keeps the examples of the manual and of init for a release', slow, async () 
   await execa('node', ['.ci/keep-examples.mjs'], { cwd });
   const { version } = JSON.parse(await readFile(join(cwd, 'package.json'), 'utf8'));
   const sources = JSON.parse(await readFile(join(kept, `${version}.json`), 'utf8')).map(
-    (each) => each.source,
+    (each: { source: string }) => each.source,
   );
   expect(sources).toContain('faultline init --object register');
   expect(sources).toContainEqual(expect.stringMatching(/^docs\/adapters\.md/));

@@ -19,7 +19,7 @@ test('a write on another node while the leader is cut off is a failover', () => 
 });
 
 test('a fixed primary has no failover, although another node was taken for the leader', () => {
-  const plan = { failoverTimeoutMs: 0, hasFixedPrimary: true };
+  const plan = { failoverTimeoutMs: 0, hasFixedPrimary: true } as const;
   const run = scriptedRun([isolate(2, 'n2'), heal], (node) => node === 'n1', plan);
   expect(judgeFailover(run, [{ ...leads('n2'), isInferred: true }])).toMatchObject({
     items: [],
