@@ -1,16 +1,10 @@
-// A restarted node may answer reads from an old state. It has certainly applied its log once it has acknowledged a write.
+// Restarted nodes may all answer reads from an old state. Once a write is acknowledged, at least the leader has applied its log.
 
 import { isWrite } from '../../consistency/lasting-loss.ts';
 import { maxOf } from '../../extremes.ts';
 import { type FaultCall, faultCalls } from '../../faults/fault-spans.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
-
-export interface SettledRead {
-  readonly read: Operation;
-  /** Whether its own node had acknowledged a write since the last kill. */
-  readonly isOnWriter: boolean;
-}
 
 /** Whether a fault ended a process between the write and the read. */
 export function isAfterKill(history: History, write: Operation, read: Operation): boolean {
@@ -20,20 +14,16 @@ export function isAfterKill(history: History, write: Operation, read: Operation)
 }
 
 /** The reads that began after `write` or a later one was acknowledged, with no kill in between. They must be in order. */
-export function settledReads(history: History, write: Operation, reads: readonly Operation[]): SettledRead[] {
+export function settledReads(history: History, write: Operation, reads: readonly Operation[]): Operation[] {
   const kills = killsOf(history);
-  const lastWriteByNode = new Map<string | undefined, number>();
-  const settled: SettledRead[] = [];
+  const settled: Operation[] = [];
+  let lastWriteAt = -Infinity;
   let position = write.completedAt;
   for (const read of reads) {
-    for (; position < read.invokedAt; position++) {
-      const later = writeAcknowledgedAt(history, position);
-      if (later !== undefined) lastWriteByNode.set(later.node, later.invokedAt);
-    }
+    for (; position < read.invokedAt; position++)
+      lastWriteAt = Math.max(lastWriteAt, writeAcknowledgedAt(history, position)?.invokedAt ?? -Infinity);
     const earlierKills = kills.filter(({ index }) => index < read.completedAt);
-    const killedAt = maxOf(earlierKills.map(({ completion }) => completion));
-    const writers = [...lastWriteByNode].filter(([, at]) => at > killedAt).map(([node]) => node);
-    if (writers.length > 0) settled.push({ read, isOnWriter: writers.includes(read.node) });
+    if (lastWriteAt > maxOf(earlierKills.map(({ completion }) => completion))) settled.push(read);
   }
   return settled;
 }

@@ -91,13 +91,13 @@ it.each([
     'stale-read',
   ],
   [
-    'the node that acknowledged it may not',
-    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; ${everywhere('read')}; n1 write 9 other; n1 read; n1 write 2`,
-    'lost-write',
+    'even if it forwarded the write',
+    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; ${everywhere('read')}; n3 write 2; n3 read; n3 read 2`,
+    'stale-read',
   ],
   [
-    'unless it restarts again',
-    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; ${everywhere('read')}; n1 write 9 other; restart; n1 read; n1 write 2`,
+    'all nodes may lag again after another restart',
+    `n1 write 1; n2 read; ${everywhere('read 1')}; restart; n1 write 9 other; restart; ${everywhere('read')}; n1 write 2`,
     'stale-read',
   ],
   [

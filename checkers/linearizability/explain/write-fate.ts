@@ -48,8 +48,8 @@ export function fateOf<State>(input: ExplanationInput<State>, newer: Operation):
 
 /**
  * Restarted nodes may answer from an old state until a write commits. Where the key's own history casts doubt on a loss, as an
- * earlier stale read or a later delete does, the write must still be missing after that: on the node that acknowledged the later
- * write, or on all nodes. Any other node may just not have heard of the commit yet.
+ * earlier stale read or a later delete does, all nodes must still miss the write after that. A single one may not have heard of
+ * the commit yet, even if it forwarded the write and acknowledged it.
  */
 function mayLagAfterRestart<State>(
   input: ExplanationInput<State>,
@@ -63,10 +63,8 @@ function mayLagAfterRestart<State>(
   const evidence = new Set(foundBy);
   const hasLagged = missedWrites(model, all).some(({ read }) => !evidence.has(read));
   if (!hasLagged && restorersOf(input, newer).length === 0) return false;
-  const settled = settledReads(history, newer, notBefore(missesOf(input, newer), first));
-  if (settled.some(({ isOnWriter }) => isOnWriter)) return false;
-  const settledMisses = settled.map(({ read }) => read);
-  return !isGoneEverywhere(input, settledMisses);
+  const misses = notBefore(missesOf(input, newer), first);
+  return !isGoneEverywhere(input, settledReads(history, newer, misses));
 }
 
 /** After a restart, all nodes may lag until a write commits. This is where the first one of the final phase completes, if there is any. */
