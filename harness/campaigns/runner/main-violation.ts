@@ -3,6 +3,7 @@
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
+import { knownViolationsOf } from '../../facts/known-violations.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { hasSignature, reproduces, signatureOf, type ViolationName } from './attempt.ts';
 import { isSameKind, type RunViolation, violationsIn } from './run-violation.ts';
@@ -27,10 +28,10 @@ export function focused(run: TestRun, signature?: string): FocusedRun {
       singleLine(`--signature: the run has no violation "${signature}"; it has ${allowed.join(', ')}`),
     );
   }
-  const known: unknown = Object(run.plan.config).continueAfter;
-  if (!Array.isArray(known)) return run;
+  const known = knownViolationsOf(run.plan.config);
+  if (known === undefined) return run;
   const isKnown = (each: RunViolation): boolean =>
-    known.some((name) => name === each.shape || hasSignature(each, String(name)));
+    known.some((name) => name === each.shape || hasSignature(each, name));
   return { ...run, focus: all.find((each) => !isKnown(each)) ?? all[0] };
 }
 
