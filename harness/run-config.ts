@@ -11,7 +11,6 @@ import { toSavedConfig } from './plan/config/saved-config.ts';
 import type { TestConfig } from './plan/config/test-config.ts';
 import { identityOf } from './plan/config/test-of-run.ts';
 import { planConfig } from './plan/plan-config.ts';
-import { pinAdvice } from './plan/released/pin-advice.ts';
 import type { TestRun } from './run-directory/finished-run.ts';
 import { linuxSimulator } from './simulator/provider.ts';
 import { progress } from './terminal/progress.ts';
@@ -24,8 +23,7 @@ interface Finished {
 /** Throws UsageError, or EnvironmentError in a checkout whose build was out of date. */
 export async function runConfig(config: TestConfig, options: RunOptions): Promise<Finished> {
   await requireCurrentBuild();
-  const { plan, missingPin, ...planned } = await planConfig(config);
-  const warnings = [...planned.warnings, ...(missingPin ? pinAdvice([missingPin]) : [])];
+  const { plan, warnings } = await planConfig(config);
   const saved = toSavedConfig(config);
   // Allows `faultline why` and `keep` to run it again.
   if (saved !== undefined) rememberStart(['plan', identityOf(saved)]);

@@ -28,7 +28,7 @@ function run(
     concurrency: threads,
     opsPerKey: 200,
     calls: ['read', 'write'],
-    hasWitnessKey: true,
+    hasWriteOnceKeys: true,
     hasDeletes: true,
     ...size,
   });

@@ -206,7 +206,7 @@ describe('keys that are written once', () => {
   /** Two seconds of calls on three nodes, and the reads at the end. */
   function callsOn(reply: (op: Op, turn: number) => Reply, changes: Partial<WorkloadSize> = {}) {
     const { generator, readBacks: [{ reads: readBack } = { reads: none }] = [] } = registerWorkload(
-      size({ nodes: 3, concurrency: 6, hasWitnessKey: true, ...changes }),
+      size({ nodes: 3, concurrency: 6, hasWriteOnceKeys: true, ...changes }),
     );
     const traffic = pipe(generator, stagger(5, Stream.of(1)), timeLimit(2_000));
     const ops = simulate(onClients(informed(traffic, readBack)), { threads: 6, reply });
@@ -261,7 +261,7 @@ describe('keys that are written once', () => {
     expect(new Set(values)).toEqual(new Set([0, 1, 2, 3, 4]));
   });
 
-  it('are left out for the built-in register', () => {
-    expect(callsOn(store(), { hasWitnessKey: false }).keys('write', 'invoke')).toEqual([]);
+  it('can be left out', () => {
+    expect(callsOn(store(), { hasWriteOnceKeys: false }).keys('write', 'invoke')).toEqual([]);
   });
 });

@@ -19,7 +19,6 @@ import { casSuccessTimeoutMs, minWritersPerKey, withMixedDeletes } from './mixed
 import { readingDeletedKeys } from './read-deleted-keys.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
-import { withWitnessKey, witnessKey } from './released/witness-key.ts';
 import { rereading } from './reread-keys.ts';
 import { readingBack, withWriteOnceKeys } from './write-once-keys.ts';
 
@@ -97,13 +96,8 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const waits = size.maxDelayMs !== undefined && mayLag;
   // Where lost writes are accepted and replicas may lag, nothing would read those keys.
   const canAddKeys = waits || !mayLag;
-  const addsKeys = canAddKeys && size.hasWitnessKey === true;
-  const hasWitness = addsKeys && size.addsOnlyOneKey === true;
-  const hasWriteOnceKeys = addsKeys && !hasWitness;
-  const withAddedKeys = hasWitness ? withWitnessKey : withWriteOnceKeys(size.values);
-  const finalGenerator = phases(
-    ...[...LONG_LIVED_KEYS, ...(hasWitness ? [witnessKey] : [])].map(finalReadsOf),
-  );
+  const hasWriteOnceKeys = canAddKeys && size.hasWriteOnceKeys === true;
+  const finalGenerator = phases(...LONG_LIVED_KEYS.map(finalReadsOf));
   const longLivedRound: OpGenerator = {
     next: (context) => finalGenerator.next(context),
     update: () => longLivedRound,
@@ -117,7 +111,7 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const hasDeletes = !mayLag && size.hasDeletes === true;
   const copies = Math.min(nodes, concurrency);
   const additions = [
-    ...(addsKeys ? [withAddedKeys] : []),
+    ...(hasWriteOnceKeys ? [withWriteOnceKeys(size.values)] : []),
     ...(hasDeletes ? [withDeletedKeys(size.values, stream.fork('deletes'))] : []),
   ];
   return {

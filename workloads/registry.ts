@@ -21,8 +21,8 @@ import { defaultWritesPerKey, transactions } from './transactions.ts';
 
 /** A member that is declared here is not public. */
 export interface WorkloadSize extends api.WorkloadSize {
-  /** With `hasWitnessKey`: a single key is written once. */
-  readonly addsOnlyOneKey?: boolean;
+  /** Some keys are written only once, and read at the end. */
+  readonly hasWriteOnceKeys?: boolean;
   /** Some registers are deleted, if the workload can check that. */
   readonly hasDeletes?: boolean;
   /** Likewise for the registers that clients read and change all the time. */

@@ -175,8 +175,6 @@ const evidenceMembers = {
   keepsCrashing: flag,
   /** How many laps began after the timeout. */
   sampledLaps: number,
-  /** An error that also occurs without faults was sampled only if it had clearly risen. */
-  acceptsUsualErrors: flag,
   /** The kinds of calls that were still far slower at the timeout, with their medians in the warm-up and then. */
   slowdowns: listOf(objectOf({ f: text, usualMs: number, ms: number })),
 } as const;

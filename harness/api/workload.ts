@@ -56,8 +56,6 @@ export interface WorkloadSize {
   readonly opsPerKey: number;
   /** Registers that were replaced are read again. */
   readonly rereadKeys?: boolean;
-  /** Some keys are written only once, and read at the end. Off for the built-in register, whose seeds give the same runs in every version. */
-  readonly hasWitnessKey?: boolean;
   /** Nodes may disagree for a while, so the final reads must ask each of them. */
   readonly isEventual?: boolean;
   /** Stale reads are not violations. */

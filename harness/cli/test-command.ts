@@ -28,7 +28,6 @@ import type { TestConfig } from '../plan/config/test-config.ts';
 import { identityOf } from '../plan/config/test-of-run.ts';
 import { defaults, type TestArguments } from '../plan/flags/test-options.ts';
 import { type PlannedTest, planConfig } from '../plan/plan-config.ts';
-import { pinAdvice } from '../plan/released/pin-advice.ts';
 import { configFromFlags } from '../plan/settings/config-flags.ts';
 import { isSystemFile } from '../plan/user-files/system-file.ts';
 import { locationOf } from '../run-directory/result-location.ts';
@@ -59,8 +58,7 @@ export async function testCommand(
     (await import('../simulator/prepare-controller.ts')).prepareController(Number(args.seed));
   const named = defined({ name: process.env[runNameVariable] });
   const planned = await planConfig({ ...configFromFlags(args), ...named, ...place });
-  const { plan, missingPin } = planned;
-  const warnings = [...planned.warnings, ...(missingPin ? pinAdvice([missingPin]) : [])];
+  const { plan, warnings } = planned;
   refuseRepeating(args);
   // A worker's command has found its simulator already.
   if (!args['dry-run'] && place.name === undefined)

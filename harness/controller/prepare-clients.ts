@@ -48,7 +48,6 @@ export function prepareClients(test: RunningTest, stream: Stream): Clients {
       openClient: (thread, _process, signal) => openClient(plan, findNode(thread), signal),
       opTimeoutMs: summary.opTimeoutMs,
       isLeftOut: (planned, now) => isStopped?.(planned, now) === true || refused?.isLeftOut(planned) === true,
-      marksAddedCalls: summary.marksAddedCalls,
       findReplyMismatch: workload.findReplyMismatch,
       ...defined({ answers: workload.answers }),
       ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),

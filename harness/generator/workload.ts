@@ -5,7 +5,7 @@ import type * as api from '../api/workload.ts';
 import type { OpGenerator, Wrapper } from './generator.ts';
 
 export interface Workload extends api.Workload {
-  /** With `hasWitnessKey`, it adds keys that are written once. */
+  /** With `hasWriteOnceKeys`, it adds keys that are written once. */
   readonly canAddKeys?: boolean;
   /** With `hasDeletes`, it deletes keys. */
   readonly canDelete?: boolean;

@@ -3,8 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../core/environment.ts';
-import type { FaultRecording } from './faults/fault-recording.ts';
-import { faultFileText } from './faults/recorded-faults.ts';
 import { configFromArgv } from './flags/config-command.ts';
 import { planConfig } from './plan-config.ts';
 
@@ -74,19 +72,4 @@ describe('--keep-connections', () => {
     expect(system.openKeptClient).toBe(Reflect.get(system, 'openClient'));
     await expect(planned('--keep-connections')).rejects.toThrow('needs an adapter with a connect function');
   });
-});
-
-it.each([
-  ['nodes', true],
-  ['stale-read', false],
-])('whether a finding of the kind %s samples small rises', async (kind, expected) => {
-  const file = join(directory, 'finding.json');
-  const test = { test: 'faultline test register', seed: 1, tries: 1, nodes: ['n1'], faults: ['kill'] };
-  const violation = { format: 1, violation: 'INVALID', kinds: [kind], failedOn: '2027-01-01' };
-  await writeFile(file, JSON.stringify({ ...violation, ...test, lengthMs: 100, calls: [] }));
-  const { plan, recording } = await planned('--faults', file);
-  expect(plan.samplesSmallRises === true).toBe(expected);
-  // A simulated test gets its faults in this form.
-  await writeFile(file, faultFileText(recording as FaultRecording));
-  expect((await planned('--faults', file)).plan.samplesSmallRises === true).toBe(expected);
 });

@@ -5,8 +5,6 @@ import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
-import { isHandWritten, withRecordedDeletes, withScheduledDeletes } from './additions/recorded-deletes.ts';
-import { withVersion } from './additions/recorded-version.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { egressWarnings } from './egress-warnings.ts';
@@ -16,8 +14,6 @@ import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts
 import { toCommand } from './flags/config-command.ts';
 import { lateFaultWarnings, neverValidWarning, whyNeverValid } from './never-valid.ts';
 import { planTest } from './plan-test.ts';
-import type { MissingPin } from './released/pin-advice.ts';
-import { withRecordedStart } from './released/recorded-start.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
 import { unusedImageWarnings, withImageEnvironment } from './system-image.ts';
@@ -36,7 +32,6 @@ export interface PlannedTest {
   readonly warnings: readonly string[];
   /** Why the test can never be valid. The warnings say so too. */
   readonly neverValid?: readonly string[];
-  readonly missingPin?: MissingPin;
   /** With --faults. */
   readonly recording?: FaultRecording;
 }
@@ -49,16 +44,13 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const system = await loadSystem(asked);
   const placed = withImageEnvironment(asked, system.system ?? asked.system);
   const recorded = placed.faults === undefined ? undefined : await recordedFaults(placed.faults);
-  const given =
-    recorded === undefined ? placed : withRecordedAdditions(placed, recorded.recording, system.system);
+  const given = recorded?.recording.firstStartLoss ? { firstStartLoss: true, ...placed } : placed;
   const exact = recorded?.exactConfig?.(given);
   if (exact !== undefined && recorded !== undefined)
     return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };
   const recording = recorded?.recording;
-  // This is not saved, so that a repeated test warns again.
-  const scheduled = recording === undefined ? given : withScheduledDeletes(given, recording, system.system);
   const config = await withRunningNodes(
-    recording === undefined ? given : withRecording(scheduled, recording),
+    recording === undefined ? given : withRecording(given, recording),
     system.system,
   );
   refuseEndlessWarmUp(config);
@@ -85,7 +77,6 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     plan,
     warnings,
     ...(neverValid.length > 0 && { neverValid }),
-    ...(await missingPinOf(plan, given)),
   };
   if (recording === undefined) return planned;
   const { nodes } = plan.summary;
@@ -103,27 +94,14 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const summary = {
     ...plan.summary,
     ...(recording.isFinding && { isOnceEnough: true as const }),
-    ...(scheduled !== given && { scheduleDropsDeletes: true as const }),
   };
   const repeated = {
     ...plan,
     summary,
     schedule: recordedSchedule(aimed),
     ...(script && { script }),
-    ...(recording.isOfRecovery && { samplesSmallRises: true }),
   };
   return { ...planned, plan: repeated, recording };
-}
-
-/** `loaded` is the system of the config's file. */
-function withRecordedAdditions(
-  config: TestConfig,
-  recording: FaultRecording,
-  loaded: TestConfig['system'],
-): TestConfig {
-  const started = withRecordedStart(config, recording);
-  const repeated = isHandWritten(recording) ? started : withRecordedDeletes(started, recording, loaded);
-  return withVersion(repeated, recording.writtenFor, loaded);
 }
 
 function reconnectWarnings({ system }: TestPlan, { workload, keepConnections }: TestConfig): string[] {
@@ -137,18 +115,6 @@ async function planExact(config: TestConfig, recorded: PlanSummary | undefined):
   const planned = await planConfig(config);
   const more = recorded ? otherSystemWarnings(recorded, planned.plan.summary) : [];
   return { ...planned, warnings: [...planned.warnings, ...more] };
-}
-
-async function missingPinOf(
-  { missedWithoutPin: missed, system }: TestPlan,
-  config: TestConfig,
-): Promise<Pick<PlannedTest, 'missingPin'>> {
-  if (missed === undefined) return {};
-  // The user or a recording has chosen this version, so it needs no advice.
-  if (config.faultline !== undefined)
-    return { missingPin: { system: system.name, hasAdapter: false, missed: [] } };
-  const hasAdapter = typeof config.system === 'string' && (await isStoreFile(config.system));
-  return { missingPin: { system: system.name, hasAdapter, missed } };
 }
 
 function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {

@@ -14,7 +14,7 @@ export function largeValuesOf(
   if (largeValueBytes === undefined) return {};
   const { maxValueBytes } = system;
   if (maxValueBytes === undefined)
-    throw new UsageError('--large-value-bytes needs a pinned adapter with maxValueBytes');
+    throw new UsageError('--large-value-bytes needs an adapter with maxValueBytes');
   if (largeValueBytes > maxValueBytes)
     throw new UsageError(
       `--large-value-bytes: ${largeValueBytes} is more than the adapter's maxValueBytes; use at most ${maxValueBytes}`,

@@ -15,7 +15,7 @@ import type { System } from '../core/system.ts';
 import { rolesOf } from '../core/system-roles.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
-import { adds, type PlannedAdditions } from '../facts/additions.ts';
+import { adds } from '../facts/additions.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
 import { raftClaimOf } from '../facts/raft-roles.ts';
 import { pairsOf, type Upgrade } from '../facts/version-pair.ts';
@@ -53,7 +53,6 @@ import { largeValuesOf } from './plan-large-values.ts';
 import { planNodes } from './plan-nodes.ts';
 import { workloadOf } from './plan-workload.ts';
 import { refuseImpossible } from './refuse-impossible.ts';
-import { missedWithoutPin } from './released/pin-advice.ts';
 import { refuseUnusableImage } from './system-image.ts';
 import { resolveSettings, settingNames } from './system-settings.ts';
 import { maelstromBinary } from './user-files/maelstrom-binary.ts';
@@ -70,8 +69,7 @@ export function planTest(config: TestConfig): TestPlan {
 }
 
 function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
-  const { checkMemoryMiB: _, ...withoutBudget } = given;
-  validateValues(withoutBudget);
+  validateValues(given);
   const config = withDefaults(given);
   const entry = systemEntry(config);
   const { nodes, roles } = planNodes(config, entry?.nodes.default);
@@ -101,13 +99,11 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   localhostOptions(system, nodes); // Refuses ports that collide.
   const test = { ...planned, canIsolateLeader: canIsolateLeader({ system, faults, nodes }, wanted.targets) };
   const added = planAdditions(test);
-  const recovery = recoveryOf(test, added);
+  const recovery = recoveryOf(test);
   const spec = requiredChecker(checkerSpecOf(workload), config);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
   const failoverTimeoutMs = adds(added, 'failover') ? failoverTimeoutOf(config) : 0;
-  // The memory budget is validated last, as in released versions: scripts pass an invalid one to check a config without running it.
-  validateValues(given);
   return {
     ...planSettings(config),
     summary: {
@@ -123,7 +119,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       ...(environment.epochMs === undefined && raftClaimOf(system, nodes)),
       ...added,
       ...largeValuesOf(test, added),
-      ...callsOf(workload, recovery, added),
+      ...callsOf(workload, recovery),
       ...(canShowFailover({ ...planned, nodes }) && { failoverTimeoutMs }),
       ...(environment.attached !== undefined && { isAttached: true }),
       environment: environment.name,
@@ -137,11 +133,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       seed,
       faults: faultBands(faults),
       ...(wanted.named.length > 0 && { targets: wanted.named }),
-      goals: [
-        ...stepGoals(spec),
-        ...checkGoals(system, nodes),
-        ...(recovery.returnTimeoutMs === undefined ? [] : nodes.map(nodeGoal)),
-      ],
+      goals: [...stepGoals(spec), ...checkGoals(system, nodes), ...nodes.map(nodeGoal)],
       ...(losesUnsyncedData(faults) && !config.firstStartLoss && { durableStart: true }),
       ...(upgrade && { upgrade }),
       ...(config.atMost !== undefined && { costLimits: costLimitsOf(config.atMost) }),
@@ -162,7 +154,6 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     ...timingOf(config),
     failoverTimeoutMs,
     ...recovery,
-    ...(added.writtenFor && !added.isPinned && { missedWithoutPin: missedWithoutPin(test) }),
     ...(config.failFast &&
       defined({ liveChecker: liveCheckerOf(workload, spec, system, config.continueAfter) })),
     checkMemoryBytes: config.checkMemoryMiB * 1024 * 1024,
@@ -208,12 +199,11 @@ function systemEntry({ system }: ResolvedConfig): SystemEntry | undefined {
 function callsOf(
   { required, progressCalls, reads, lapCalls = required }: Workload,
   { recovery }: ReturnType<typeof recoveryOf>,
-  added: PlannedAdditions,
 ): Pick<PlanSummary, 'required' | 'progressCalls' | 'reads' | 'lapCalls' | 'recoveryTimeoutMs'> {
   return {
     required,
     ...defined({ progressCalls, reads, recoveryTimeoutMs: recovery?.timeoutMs }),
-    ...(recovery && adds(added, 'recovery-wait') && { lapCalls }),
+    ...(recovery && { lapCalls }),
   };
 }
 
@@ -230,14 +220,11 @@ function timingOf(config: ResolvedConfig) {
   } satisfies Partial<TestPlan>;
 }
 
-function recoveryOf(
-  { config, workload }: Test,
-  added: PlannedAdditions,
-): Pick<TestPlan, 'recovery' | 'returnTimeoutMs'> {
+function recoveryOf({ config, workload }: Test): Pick<TestPlan, 'recovery' | 'returnTimeoutMs'> {
   const timeoutMs = config.recoveryTimeoutMs;
   return {
     recovery: workload.progressCalls && { timeoutMs, writes: workload.progressCalls },
-    ...(adds(added, 'recovery-wait') && { returnTimeoutMs: timeoutMs }),
+    returnTimeoutMs: timeoutMs,
   };
 }
 

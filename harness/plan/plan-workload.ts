@@ -10,7 +10,7 @@ import type { System } from '../core/system.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import type { AdditionName } from '../facts/additions.ts';
 import type { Workload } from '../generator/workload.ts';
-import { asksFor } from './additions/table.ts';
+import { isTurnedOff } from './additions/table.ts';
 import type { ResolvedConfig } from './config/test-config.ts';
 import { actionsOf } from './plan-actions.ts';
 import { servedObjects } from './refuse-impossible.ts';
@@ -25,7 +25,7 @@ export function workloadOf(
 ): Workload {
   const { workload, values, opsPerKey, rereadKeys, consistency, finalTimeoutMs, quietTimeMs } = config;
   const { allow = [], skipCalls = [] } = config;
-  const asks = (name: AdditionName): boolean => asksFor(name, config, system);
+  const asks = (name: AdditionName): boolean => !isTurnedOff(name, config);
   if (typeof workload !== 'string' && skipCalls.length > 0)
     throw new UsageError('--skip-calls only applies to built-in workloads');
   if (typeof workload === 'object') return workload;
@@ -39,9 +39,8 @@ export function workloadOf(
       allowsStale: true,
     }),
     ...(environment.simulatesController === true && { hasVirtualTime: true }),
-    hasWitnessKey: asks('write-once-keys') || asks('witness-key'),
-    ...(asks('witness-key') && { addsOnlyOneKey: true }),
-    ...(asks('replica-wait') && !allow.includes('lost') && { maxDelayMs: finalTimeoutMs }),
+    hasWriteOnceKeys: asks('write-once-keys'),
+    ...(!allow.includes('lost') && { maxDelayMs: finalTimeoutMs }),
     ...(workload === actions && actionsOf(system, environment, defined({ finalTimeoutMs, quietTimeMs }))),
     stream: size.stream.fork('workload'),
   };

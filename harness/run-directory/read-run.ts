@@ -187,11 +187,6 @@ export async function readSavedPlan(path: string): Promise<PlanSummary> {
   return (await readRunJson(path)).plan as unknown as PlanSummary;
 }
 
-/** Reads only the version of Faultline that made the run. Throws UsageError if this is not a run directory. */
-export async function readSavedVersion(path: string): Promise<string | undefined> {
-  return (await readRunJson(path)).versions['faultline'];
-}
-
 /** Reads only the assertions. Throws UsageError if this is not a run directory. */
 export async function readSavedAssertions(path: string): Promise<readonly Assertion[]> {
   return (await readRunJson(path)).assertions ?? [];

@@ -31,8 +31,6 @@ export interface Lap {
   readonly isLate: boolean;
   /** How many laps, up to this one, began after the recovery timeout. Versions up to 0.7.0 did not record that. */
   readonly sampledLaps?: number;
-  /** A usual error was sampled only if it had clearly risen. Absent in versions up to 0.8.0. */
-  readonly acceptsUsualErrors?: boolean;
   /** The calls of `--background-errors`. */
   readonly background?: Tally;
   /** The recovery timeout, if the wait failed with this lap. */

@@ -10,8 +10,6 @@ import { Poll } from './poll.ts';
 export interface ElectionHabits {
   /** The nodes that ever campaign or grant a vote, each with the time at which it first does. The others may be learners. */
   readonly voters: ReadonlyMap<string, number>;
-  /** The nodes that ever campaign, each with the time at which it first does. */
-  readonly candidates: ReadonlyMap<string, number>;
   /** Voters record the votes that they send. */
   readonly showsSentVotes: boolean;
   /** Candidates may ask twice, and nothing marks the first round as a pre-vote. */
@@ -42,7 +40,6 @@ interface NodeState {
 
 export class ElectionSurvey {
   readonly #voters = new Map<string, number>();
-  readonly #candidates = new Map<string, number>();
   readonly #nodes = new DefaultMap<string, NodeState>(() => ({
     campaigns: new DefaultMap<number, Campaign>(() => ({})),
   }));
@@ -86,7 +83,6 @@ export class ElectionSurvey {
     this.#marksRequests ||= isPreVote === true;
     if (kind === 'receive') return;
     addFirst(this.#voters, node, time);
-    addFirst(this.#candidates, node, time);
     if (isPreVote) {
       state.preVoteTerm = term;
       return;
@@ -127,7 +123,6 @@ export class ElectionSurvey {
     const mixesRounds = hasUnmarkedPreVotes && !this.#showsSentVotes;
     return {
       voters: this.#voters,
-      candidates: this.#candidates,
       showsSentVotes: this.#showsSentVotes,
       hasUnmarkedPreVotes,
       hasUnmarkedPreVoteReplies: this.#marksRequests && !this.#marksReplies,

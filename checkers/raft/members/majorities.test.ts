@@ -51,8 +51,8 @@ function fiveNodes(votersOnly = false, firstVotes = all.length) {
     },
     /** A vote that comes too late to matter. */
     voteLate: (voter: string) => nodes.send(voter, leader, { term, voteGranted: true }),
-    findings: (presumesVoters = false) => nodes.findings({ requestedChanges, presumesVoters }),
-    rules: (presumesVoters = false) => nodes.rules({ requestedChanges, presumesVoters }),
+    findings: () => nodes.findings({ requestedChanges }),
+    rules: () => nodes.rules({ requestedChanges }),
   };
   cluster.elect(all, firstVotes);
   return cluster;
@@ -145,17 +145,17 @@ describe('a requested change', () => {
   it.each([
     ['refuse', []],
     ['grant', all.slice(1)],
-  ])('may promote the learners of a single voter, which %s their votes', (_, lateVoters) => {
-    const c = fiveNodes(false, 1);
-    c.commit(['n1']);
-    lateVoters.forEach(c.voteLate);
-    c.commit(all);
-    replaceAll(c);
-    const { breaches, doubts } = c.findings();
-    expect(breaches).toEqual([]);
-    expect(doubts).toContainEqual({ what: learnerDoubt, why: expect.stringContaining("faultline: '0.10'") });
-    expect(c.findings(true).breaches.slice(0, 1)).toMatchObject(ownVote);
-  });
+  ])(
+    'does not excuse a leader that had only its own vote, if the others %s theirs too late',
+    (_, lateVoters) => {
+      const c = fiveNodes(false, 1);
+      c.commit(['n1']);
+      lateVoters.forEach(c.voteLate);
+      c.commit(all);
+      replaceAll(c);
+      expect(c.findings().breaches.slice(0, 1)).toMatchObject(ownVote);
+    },
+  );
 
   it('does not excuse an earlier leader that had only its own vote, and asks only voters', () => {
     const c = fiveNodes(true, 1);
@@ -174,31 +174,16 @@ describe('a requested change', () => {
     expect(c.findings().breaches).toMatchObject(ownVote);
   });
 
-  it('may promote a node that it does not name', () => {
-    const c = fiveNodes(false, 1);
-    c.commit(all);
-    c.request('n2', all);
-    c.elect(all.toReversed());
-    c.commit(all);
-    c.elect(all);
-    replaceAll(c);
-    expect(c.rules()).toEqual([]);
-  });
-
   it.each([
     ['had voted before', all.slice(2), ['leader-without-majority']],
     ['had not voted', [], []],
-  ])(
-    'of nodes that %s leaves an earlier election by two with %j, if voters are presumed',
-    (_, lateVoters, rules) => {
-      const c = fiveNodes(false, 2);
-      c.commit(all);
-      lateVoters.forEach(c.voteLate);
-      replaceAll(c);
-      expect(c.rules(true)).toEqual(rules);
-      expect(c.rules()).toEqual([]);
-    },
-  );
+  ])('of nodes that %s leaves an earlier election by two with %j', (_, lateVoters, rules) => {
+    const c = fiveNodes(false, 2);
+    c.commit(all);
+    lateVoters.forEach(c.voteLate);
+    replaceAll(c);
+    expect(c.rules()).toEqual(rules);
+  });
 
   it('casts no doubt on an earlier election by a majority of all nodes', () => {
     const c = fiveNodes(false, 3);
@@ -214,7 +199,7 @@ describe('a requested change', () => {
     c.elect(['n1']);
     c.commit(['n1']);
     replaceAll(c);
-    expect(c.rules(true)).toEqual([]);
+    expect(c.rules()).toEqual([]);
   });
 
   it('does not excuse an earlier commit', () => {

@@ -32,8 +32,7 @@ const minSelfMadeSize = 2;
 export class Majorities {
   /** Nothing suggests a change, except that some entries were not read. */
   readonly doubtsOnlyUnreadEntries: boolean;
-  readonly #voters: Voters;
-  readonly #presumesVoters: boolean;
+  readonly #voters = new Voters();
   readonly #everVoting: ReadonlySet<string>;
   /** The store changes its members unasked after the cluster has started, or may have in entries that were not read. */
   readonly #changesItself: boolean;
@@ -50,16 +49,13 @@ export class Majorities {
   #latestTerm = -Infinity;
   #firstVoterCount: number | undefined;
 
-  /** For `presumesVoters`, see `Circumstances`. */
-  constructor(dialect: Dialect, requested: readonly RequestedChange[], presumesVoters: boolean) {
+  constructor(dialect: Dialect, requested: readonly RequestedChange[]) {
     const { voters, loggedChanges } = dialect;
     const unasked = loggedChanges.filter(
       ({ time }) => time === undefined || !requested.some((change) => isKnownToCover(change, time)),
     );
     this.doubtsOnlyUnreadEntries = requested.length === 0 && unasked.length > 0 && unasked.every(isUnread);
-    this.#presumesVoters = presumesVoters;
-    this.#promotable = promotableNodes(dialect, requested, presumesVoters);
-    this.#voters = new Voters(presumesVoters || requested.every(({ targets }) => targets.length === 0));
+    this.#promotable = promotableNodes(dialect, requested);
     this.#everVoting = new Set(voters.keys());
     this.#changesItself = unasked.some(({ time = 0 }) => time >= 0);
     this.#logged = (this.#changesItself ? loggedChanges : unasked).toReversed();
@@ -207,8 +203,7 @@ export class Majorities {
     const confirmed = isCurrent ? this.#voters.confirmedIn(mandate.term).length : 0;
     // The node that joined last may be missing from this leader's configuration.
     const hasGrown = confirmed > (this.#firstVoterCount ?? 0);
-    const hasMinSize = this.#presumesVoters || this.#voters.haveChanged || this.#logged.length > 0;
-    const minSize = hasMinSize ? Math.min(mandate.voters.length, minSelfMadeSize) : 0;
+    const minSize = Math.min(mandate.voters.length, minSelfMadeSize);
     const quorum = Math.min(this.#quorumOf(confirmed), majorityOf(confirmed - Number(hasGrown)));
     mandate.quorum = Math.max(quorum, majorityOf(minSize));
   }
@@ -227,17 +222,9 @@ export class Majorities {
   }
 }
 
-/** A learner may be asked for its vote, and may grant it. Only a campaign before any request proves that a node began as a voter. */
-function promotableNodes(
-  { voters, candidates }: Dialect,
-  requested: readonly RequestedChange[],
-  presumesVoters: boolean,
-): ReadonlySet<string> {
-  const firstRequestAt = requested[0]?.from ?? Infinity;
-  const beganAsVoter = (node: string, namedAt: number): boolean =>
-    presumesVoters
-      ? (voters.get(node) ?? Infinity) < namedAt
-      : (candidates.get(node) ?? Infinity) < firstRequestAt;
+/** A node that has granted a vote before a request names it began as a voter. That is false only for a store that asks its learners. */
+function promotableNodes({ voters }: Dialect, requested: readonly RequestedChange[]): ReadonlySet<string> {
+  const beganAsVoter = (node: string, namedAt: number): boolean => (voters.get(node) ?? Infinity) < namedAt;
   return new Set(
     requested.flatMap(({ from, targets }) => targets.filter((node) => !beganAsVoter(node, from))),
   );

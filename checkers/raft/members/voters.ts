@@ -13,7 +13,7 @@ export class Voters {
   /** They have taken part in an election, and the test has not removed them since. */
   readonly #presumed: Since = new Map();
   /** They were only asked, or have only granted a vote. Undefined once there may be a single voter among learners. */
-  #bystanders: Since | undefined;
+  #bystanders: Since | undefined = new Map();
   /** They are known to vote since the last change. */
   readonly #confirmed: Since = new Map();
   /** They were confirmed before a requested change. */
@@ -25,10 +25,6 @@ export class Voters {
   /** By term, its leader's last index when it knew every change to be committed. A node with a later entry of that term was told. */
   readonly #settledAt = new Map<number, number>();
   haveChanged = false;
-
-  constructor(countsBystanders: boolean) {
-    if (countsBystanders) this.#bystanders = new Map();
-  }
 
   presumedIn(term: number): readonly string[] {
     const nodes = new Set([

@@ -16,11 +16,6 @@ export interface Circumstances {
   /** By node, the time from which it may restart without its state. */
   readonly stateLostAt: ReadonlyMap<string, number>;
   readonly requestedChanges: readonly RequestedChange[];
-  /**
-   * Before the first requested change, a candidate that asks others needs a second vote, and a node that has granted one before a
-   * request names it is a voter. That is false for a store that starts with learners and asks them, so the test must opt in.
-   */
-  readonly presumesVoters?: boolean;
   /** Infinity if the run had no faults. */
   readonly firstFaultAt: number;
   /** In order of time. */
@@ -107,12 +102,11 @@ export class Knowledge {
     this.source = source;
     this.circumstances = circumstances;
     this.powerLosses = new PowerLosses(circumstances.powerLosses ?? [], source);
-    const { requestedChanges, presumesVoters = false } = circumstances;
+    const { requestedChanges } = circumstances;
     const hasTimes = source === 'network' || requestedChanges.length === 0;
     this.#majorities = new Majorities(
       dialect,
       hasTimes ? requestedChanges : [asEndlessChange(requestedChanges)],
-      presumesVoters,
     );
   }
 
@@ -225,10 +219,9 @@ export class Knowledge {
   doubtLearners(reign: Reign, votes: number): void {
     if (this.doubts.has(learnerDoubt) || !this.#majorities.needsLearners(votes, reign)) return;
     const count = votes === 1 ? 'only its own vote' : `${votes} votes`;
-    const pin = votes === 1 && !this.circumstances.presumesVoters ? "pin `faultline: '0.10'`, or " : '';
     this.doubts.set(
       learnerDoubt,
-      `${reign.leader} led term ${reign.term} with ${count}, which is correct only if it asked learners; if the store never does, ${pin}add \`votersOnly: true\` to its vote requests in \`raftMessage\`, which makes this a violation`,
+      `${reign.leader} led term ${reign.term} with ${count}, which is correct only if it asked learners; if the store never does, add \`votersOnly: true\` to its vote requests in \`raftMessage\`, which makes this a violation`,
     );
   }
 

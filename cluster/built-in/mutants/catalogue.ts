@@ -2,7 +2,6 @@
 // server (server/server-rules.ts). `unmasking` switches off safeguards that would hide the bug. `Mutant.control` has
 // the unmasking without the bug, and is correct.
 
-import { currentMutantName } from '../../released/mutant-names.ts';
 import { clientMutants } from './client-mutants.ts';
 import { electionMutants } from './election-mutants.ts';
 import { livenessMutants } from './liveness-mutants.ts';
@@ -28,8 +27,6 @@ export const mutants: readonly Mutant[] = Object.entries<MutantDefinition>({
   ...livenessMutants,
 }).map(([name, definition]) => mutantOf(name, definition));
 
-/** Also accepts names of earlier versions. */
 export function mutantNamed(name: string): Mutant | undefined {
-  const current = currentMutantName(name);
-  return mutants.find((mutant) => mutant.name === current);
+  return mutants.find((mutant) => mutant.name === name);
 }

@@ -99,7 +99,7 @@ export async function readGate(directory: string): Promise<Gate> {
       isNone ? `${directory}: is not a gate directory (no ${gateFile})` : `${path}: ${message}`,
     );
   });
-  const gate = jsonOf(text, path);
+  const gate: unknown = jsonOf(text, path);
   shaped(gate, gateSchema, path);
   return gate as Gate;
 }

@@ -53,7 +53,6 @@ function registerGaps(tests: readonly TestOutcome[]): readonly Omission[] {
   if (additions.length === 0) return [];
   return registerOmissions({
     hasDeletes: additions.includes('deletes'),
-    hasMixedDeletes: additions.includes('mixed-deletes'),
     hasLargeValues: false,
   });
 }

@@ -9,25 +9,20 @@ import { everyPair } from '../../nemesis/fault-targets.ts';
 import { defaultFaultsOf } from '../../plan/faults/default-faults.ts';
 import { versionPairs } from '../../plan/faults/version-pair.ts';
 import { configFromArgv } from '../../plan/flags/config-command.ts';
-import { type PlannedTest, planConfig } from '../../plan/plan-config.ts';
+import { planConfig } from '../../plan/plan-config.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import { settingsOf } from '../runner/expected-violations.ts';
 import type { TestCase } from './gate.ts';
 import { argvOf, type Combination, combinationsOf, interleaved, type Matrix } from './matrix.ts';
 
-export type PlannedCase = TestCase & Pick<PlannedTest, 'missingPin'>;
-
 /** Throws UsageError for the first test that cannot run. */
-export async function planTests(
-  matrices: readonly Matrix[],
-  rounds: number,
-): Promise<readonly PlannedCase[]> {
+export async function planTests(matrices: readonly Matrix[], rounds: number): Promise<readonly TestCase[]> {
   const lists: (readonly Combination[])[] = [];
   for (const matrix of matrices) {
     const chosen = matrix.workloads ?? (await servedWorkloads(matrix));
     lists.push(combinationsOf({ ...matrix, workloads: chosen }, rounds));
   }
-  const tests = new Map<string, PlannedCase>();
+  const tests = new Map<string, TestCase>();
   const combinations = await Promise.all(interleaved(lists).map(withFaults));
   for (const combination of combinations.flat()) {
     const testCase = await planTestCase(combination);
@@ -95,11 +90,11 @@ async function withVersionPairs(combination: Combination): Promise<readonly Comb
   });
 }
 
-async function planTestCase(combination: Combination): Promise<PlannedCase> {
+async function planTestCase(combination: Combination): Promise<TestCase> {
   const { test, workload, seed, round } = combination;
   const argv = argvOf(combination);
   const planned = async () => planConfig(configFromArgv(argv));
-  const { plan, warnings, neverValid, missingPin } = await planned().catch((error: unknown) => {
+  const { plan, warnings, neverValid } = await planned().catch((error: unknown) => {
     if (!(error instanceof UsageError) || test === undefined) throw error;
     throw new UsageError(`test ${test}: ${error.message} (or change that test in the configuration file)`, {
       cause: error,
@@ -130,7 +125,7 @@ async function planTestCase(combination: Combination): Promise<PlannedCase> {
     faults: names,
     ...settingsOf(plan),
     ...(warnings.length > 0 && { warnings }),
-    ...defined({ upgrade, additions, neverValid, missingPin }),
+    ...defined({ upgrade, additions, neverValid }),
     seed,
     timeLimitMs,
     words: argv,

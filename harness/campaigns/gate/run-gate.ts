@@ -5,7 +5,6 @@ import { noteViolation } from '../../core/process/exit-guard.ts';
 import { gitCommit } from '../../run-directory/provenance.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { RunDetails } from '../fuzz/reports/finding-pictures.ts';
-import { resumedWithinThresholds } from '../released/gate/resumed-thresholds.ts';
 import type { Attempt } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
@@ -73,7 +72,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
       async run(testCase) {
         using _ = run.onTestStart?.(testCase);
         return await runner.run(
-          continuingAfterAccepted(resumedWithinThresholds(testCase, planned.policy), planned.policy, today()),
+          continuingAfterAccepted(testCase, planned.policy, today()),
           directory,
           run.signal,
           (text) => run.onNote(testCase, text),

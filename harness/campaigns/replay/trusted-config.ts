@@ -4,8 +4,6 @@ import type { ComposeRecord } from '../../../docker/compose/compose-record.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
-import { withRecordedDeletes } from '../../plan/additions/recorded-deletes.ts';
-import { withVersion } from '../../plan/additions/recorded-version.ts';
 import { refuseForeignPlan } from '../../plan/config/refuse-foreign-plan.ts';
 import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
 import type { TestOfRun } from '../../plan/config/test-of-run.ts';
@@ -36,7 +34,7 @@ export async function trustedConfig(
   test: TestOfRun,
   allowedSystem?: string,
 ): Promise<SavedConfig> {
-  const { config, identity, writtenFor } = test;
+  const { config, identity } = test;
   // Not the environment in the run's summary, which can differ from the one that would run.
   const { isDeterministic } = traitsOf(config.environment ?? settings.environment.default);
   const adapter = await adapterOf(directory, config.system, allowedSystem, isDeterministic);
@@ -56,9 +54,7 @@ export async function trustedConfig(
   // Planning reports a system that cannot be loaded.
   const system = await systemOfConfig(trusted).catch(() => undefined);
   noteProjectChanges(directory, system);
-  const repeated = withRecordedDeletes(trusted, test, system);
-  if (!isSystemFile(trusted.system)) return withVersion(repeated, writtenFor, undefined);
-  return system === undefined ? repeated : withVersion(repeated, writtenFor, system);
+  return trusted;
 }
 
 /** A run does not save its Compose project, so it is repeated with the current one. */

@@ -39,7 +39,7 @@ export async function firstDifference(before: string, after: string): Promise<st
   return line ?? secondOfDifference(old, now);
 }
 
-/** Earlier versions wrote none, and a list of fault calls repeats the first failover without them. */
+/** A list of fault calls repeats the first failover without them. */
 const addedMarks = new RegExp(`,"${addedField}":"[\\w-]+"(?=\\}$)`, 'gm');
 
 /** The nemesis's evidence has PIDs, which may vary. Its faults are in the trace, so its lines are not compared. */

@@ -12,8 +12,6 @@ import {
 import { wrongResultAt } from '../../../reports/model/cause/operation-steps.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { adds } from '../../facts/additions.ts';
-import { versionOfRun } from '../../plan/additions/recorded-version.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { type FaultRecording, faultRecording } from '../../plan/faults/fault-recording.ts';
 import { aimedAtRoles } from '../../plan/faults/fault-roles.ts';
@@ -42,7 +40,6 @@ export function findingOfRun(
   isShrunk = false,
 ): KeptFinding {
   const { nodes, faults, lengthMs, calls } = recording;
-  const writtenFor = versionOfRun(run.plan);
   return {
     format: findingFormat,
     violation: violationSentence(run, isShrunk),
@@ -53,9 +50,6 @@ export function findingOfRun(
     tries: defaultTries,
     nodes: [...nodes],
     faults: [...faults],
-    ...(run.plan.durableStart && { durableStart: true }),
-    ...(writtenFor && { writtenFor }),
-    ...(adds(run.plan, 'deletes') && { hasDeletes: true }),
     lengthMs: Math.round(lengthMs),
     calls: calls.map(({ atMs, tookMs, ...call }) => ({
       atMs: Math.round(atMs),

@@ -54,8 +54,6 @@ export interface InterpreterOptions extends ReplyRules {
   readonly isLeftOut?: (planned: Planned, now: number) => boolean;
   /** Each thread draws from its own fork of `stream`. */
   readonly hasThreadStreams?: boolean;
-  /** The invocations of the calls that Faultline has added say so. */
-  readonly marksAddedCalls?: boolean | undefined;
   /** Gets a function that passes news to the generator, as an event of the nemesis that is not recorded. */
   readonly subscribe?: (notify: (news: Call) => void) => void;
   readonly timers?: Timers;
@@ -230,7 +228,7 @@ class Interpretation {
     if (call.key !== undefined) invoked.key = call.key;
     if (call.value !== undefined) invoked.value = call.value;
     if (node !== undefined) invoked.node = node;
-    if (added !== undefined && this.#options.marksAddedCalls) invoked.ext = { [addedField]: added };
+    if (added !== undefined) invoked.ext = { [addedField]: added };
     const invocation = this.#record(invoked);
     this.#open.set(thread, invocation);
     if (thread === 'nemesis') this.#injectFault(call);

@@ -10,7 +10,7 @@ import type { Workload } from '../../generator/workload.ts';
 import type { Fault } from '../../nemesis/nemesis.ts';
 import type { OutageOptions } from '../../nemesis/outages.ts';
 
-export interface ScheduleOptions extends Pick<PlannedAdditions, 'additions'> {
+export interface ScheduleOptions extends Partial<PlannedAdditions> {
   readonly workload: Workload;
   readonly nodes: readonly NodeName[];
   readonly roles?: readonly Role[];

@@ -38,7 +38,6 @@ interface Cluster {
   readonly timeoutMs: () => number;
   /** At least this many laps follow the timeout, unless a node is down or has exited. */
   readonly extraLaps: number;
-  readonly samplesSmallRises?: boolean | undefined;
   readonly background?: Tally | undefined;
   readonly judgedSoFar: () => JudgedRun;
   readonly facts: () => Pick<Lap, 'gone' | 'keepsCrashing'>;
@@ -48,8 +47,8 @@ interface Cluster {
 
 /** `observe` must receive every event of the history. */
 export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & { observe(op: Op): void } {
-  const { clock, timer, opTimeoutMs, background } = cluster;
-  const rule = cluster.samplesSmallRises ? {} : { acceptsUsualErrors: true, ...defined({ background }) };
+  const { clock, timer, opTimeoutMs } = cluster;
+  const background: object = defined({ background: cluster.background });
   const open = new Map<Process, number>();
   /** The calls of the current lap, and the index at which it began. */
   let calls = 0;
@@ -103,7 +102,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
       keepsCrashing: keepsCrashing && timeline.hasExitAfterHeal,
       to: timeline.history.length,
     };
-    const lap = timeline.lapAt(from, { ...facts, ...rule });
+    const lap = timeline.lapAt(from, { ...facts, ...background });
     const isStall = stalledWrite(lap, plan, timeline) !== undefined;
     if (cluster.hasCrashed()) return skipped(crashedReason, isStall ? { crashed: true } : {});
     const timeoutMs = cluster.timeoutMs();
@@ -112,7 +111,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     // However long a lap takes, the system has the whole timeout before one counts against it.
     const isOverdue = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
     if (isOverdue || sampledLaps > 0) sampledLaps++;
-    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, ...rule }) };
+    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, ...background }) };
     const pauseMs = Math.min(ms / 4, timeoutMs - ms);
     isDown = isStall && isOverdue;
     if (isStall) return isOverdue ? notRecovered(cluster, evidence) : again('not yet', pauseMs);

@@ -43,7 +43,6 @@ export function prepareRecovery(
     opTimeoutMs: plan.summary.opTimeoutMs,
     timeoutMs: () => timeoutMs + extraMs(),
     extraLaps: plan.extraLaps ?? 0,
-    samplesSmallRises: plan.samplesSmallRises,
     background: plan.backgroundErrors === undefined ? undefined : parseBackground(plan.backgroundErrors),
     judgedSoFar: () => state.judgedSoFar(),
     facts: () => ({

@@ -7,7 +7,6 @@ import type * as api from '../../api/run.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import type { Salt } from '../../core/random.ts';
 import type { SettingValues, System } from '../../core/system.ts';
-import type { AdditionName } from '../../facts/additions.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import type { BrokenCheck } from '../../facts/recorded-facts.ts';
 import type { OpGenerator } from '../../generator/generator.ts';
@@ -71,7 +70,7 @@ export interface TestPlan {
   /** Absent: the run does not wait for a stalled cluster. */
   readonly recovery?: RecoveryPlan | undefined;
   /** How soon after the last heal every node must be back, and each call be served as before. Absent: neither is checked. */
-  readonly returnTimeoutMs?: number;
+  readonly returnTimeoutMs?: number | undefined;
   /** The rules that the run broke, among those that only its environment can check. Called at the end, with any error that ended it. */
   readonly findBrokenChecks?: (history: History, error: unknown) => Promise<readonly BrokenCheck[]>;
   /** The timeout for all final reads together. */
@@ -92,16 +91,12 @@ export interface TestPlan {
   readonly extraLaps?: number;
   /** As JSON, the calls and errors of runs without faults. */
   readonly backgroundErrors?: string;
-  /** A finding of version 0.8.0 may rest on a small rise in a usual error, and must still fail. */
-  readonly samplesSmallRises?: boolean;
   /** The first violation ends the run. */
   readonly failFast?: boolean;
   /** With `failFast`: checks operations during the run. Absent if the workload's checker needs the whole history. */
   readonly liveChecker?: LiveChecker;
   /** The signatures and kinds of the violations that do not end the run. After such a crash, the node restarts. */
   readonly continueAfter?: readonly string[];
-  /** What a pin would add to a test that has none. */
-  readonly missedWithoutPin?: readonly AdditionName[];
   /** A crash of a node ends the run. */
   readonly stopOnCrash?: boolean;
   /** The rest of `schedule` is left out once one of its waits has run out with no fault active. */

@@ -5,7 +5,6 @@
 
 import type { Op } from '../../../checkers/history/operation.ts';
 import { adds, type PlannedAdditions } from '../additions.ts';
-import { releasedValueCount } from '../released/large-value-count.ts';
 import { isLargeKey, valueBytesRange } from './large-keys.ts';
 
 /** Padding has six random bits in each byte, so no compression brings this below gRPC's default limit on a message, which is 4 MiB. */
@@ -33,7 +32,7 @@ export interface SizeSearch {
   readonly failures: number;
 }
 
-export interface LargeValuesPlan extends Pick<PlannedAdditions, 'additions'> {
+export interface LargeValuesPlan extends Partial<PlannedAdditions> {
   readonly largeValueBytes?: number;
 }
 
@@ -41,9 +40,8 @@ export interface LargeValuesPlan extends Pick<PlannedAdditions, 'additions'> {
 export function startSearch(plan: LargeValuesPlan): SizeSearch | undefined {
   const { largeValueBytes: bytes } = plan;
   if (bytes === undefined) return undefined;
-  const isSearched = adds(plan, 'size-search');
-  const size = isSearched ? sizeOf(bytes) : { bytes, count: releasedValueCount(bytes) };
-  const sizes = [...(isSearched ? sizesBelow(bytes) : []), size];
+  const size = sizeOf(bytes);
+  const sizes = [...(adds(plan, 'size-search') ? sizesBelow(bytes) : []), size];
   return { sizes, size, isSettled: false, written: 0, failures: 0 };
 }
 

@@ -18,9 +18,6 @@ import { failover } from '../../nemesis/network/failover.ts';
 import type { TestConfig } from '../config/test-config.ts';
 import { planTest } from '../plan-test.ts';
 
-export const pinned = { faultline: '0.8' };
-export const of07 = { strictCas: true };
-
 export function systemWith(fields: object) {
   const calls = { read: async () => null, write: async () => {}, cas: async () => true };
   return storeSystem({ name: 'mine', start: () => ['true'], ...calls, ...fields });

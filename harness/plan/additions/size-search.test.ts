@@ -11,9 +11,9 @@ import { historyUnder, planWith } from './planned-calls.fixture.ts';
 const largeValueBytes = 409_600;
 
 /** `refuses` is asked about the calls for large values. */
-function runWith(faultline: string, refuses: (bytes: number, call: Op) => boolean) {
-  const config = { largeValueBytes, warmUpMs: 1_000, timeLimitMs: 3_000, without: ['laps'] };
-  const plan = planWith({ faultline, maxValueBytes: 1e6 }, config);
+function runWith(refuses: (bytes: number, call: Op) => boolean, without: string[] = []) {
+  const config = { largeValueBytes, warmUpMs: 1_000, timeLimitMs: 3_000, without: ['laps', ...without] };
+  const plan = planWith({ faultline: '0.10', maxValueBytes: 1e6 }, config);
   const { ops, history } = historyUnder(plan, {
     refuses: (call) => isLargeKey(call.key) && refuses(valueBytesOf(call.key, largeValueBytes), call),
   });
@@ -27,8 +27,8 @@ function runWith(faultline: string, refuses: (bytes: number, call: Op) => boolea
 
 const over100kB = (bytes: number): boolean => bytes > 100_000;
 
-describe('with the pin 0.10', () => {
-  const { ops, writes, clause, items, events } = runWith('0.10', over100kB);
+describe('a test with large values', () => {
+  const { ops, writes, clause, items, events } = runWith(over100kB);
 
   it('a wait for a write keeps its fault in force until all values are written', () => {
     const [cut, heal] = ['start-partition', 'stop-partition'].map((f) => ops.findIndex((op) => op.f === f));
@@ -47,7 +47,7 @@ describe('with the pin 0.10', () => {
   });
 
   it('a store that accepts the full size gets no warning', () => {
-    expect(runWith('0.10', () => false)).toMatchObject({ items: [{ evidence: { count: 14 } }], events: [] });
+    expect(runWith(() => false)).toMatchObject({ items: [{ evidence: { count: 14 } }], events: [] });
   });
 
   it.each<[string, (bytes: number, call: Op) => boolean, string, RegExp]>([
@@ -55,17 +55,15 @@ describe('with the pin 0.10', () => {
     ['has a quota', (_, { value }) => Number(value) > 4, 'further large values', /4 values.*room for 5.7 MB/],
     ['fails their reads', (_, { f }) => f === 'read', 'large values', /^none was read back intact; check/],
   ])('a store that %s is told what to do', (_, refuses, signature, reason) => {
-    expect(runWith('0.10', refuses).events).toMatchObject([
-      { signature, reason: expect.stringMatching(reason) },
-    ]);
+    expect(runWith(refuses).events).toMatchObject([{ signature, reason: expect.stringMatching(reason) }]);
   });
 });
 
 it.each([
-  ['accepts', () => false, 12, 0],
+  ['accepts', () => false, 14, 0],
   ['refuses', over100kB, 3, 1],
-])('with the pin 0.9, a store that %s the size gets the calls of that release', (_, refuses, count, gaps) => {
-  const { writes, events } = runWith('0.9', refuses);
+])('without size-search, a store that %s the size gets no other', (_, refuses, count, gaps) => {
+  const { writes, events } = runWith(refuses, ['size-search']);
   const expected = Array.from({ length: count }, (_, index) => [`k${1_925_401 + index}`, index + 1]);
   expect(writes.map(({ key, value }) => [key, value])).toEqual(expected);
   expect(events).toHaveLength(gaps);

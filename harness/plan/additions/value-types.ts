@@ -1,25 +1,9 @@
-// The values of `--faultline` and `--without`.
+// The value of `--without`.
 
 import { UsageError } from '../../core/errors.ts';
-import { findNewerPin, findVersion, type PinAlias } from '../../core/pinned-versions.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import type { TestVersion } from '../../facts/additions.ts';
-import { keywords, oneOf, type ValueType } from '../settings/value-types.ts';
-import { additionNames, additions, testVersions } from './table.ts';
-
-type Release = TestVersion | PinAlias;
-
-export const testVersion: ValueType<Release | `${Release}.${number}`, 'text'> = {
-  ...oneOf(testVersions),
-  placeholder: 'VERSION',
-  findChoice: (text) => findVersion(testVersions, text),
-  validate(version, flag) {
-    if (findVersion(testVersions, version) !== undefined) return;
-    const problem =
-      findNewerPin(version) ?? `has the unknown version '${version}'; allowed: ${testVersions.join(', ')}`;
-    throw new UsageError(`--${flag}: the test ${problem}`);
-  },
-};
+import { keywords, type ValueType } from '../settings/value-types.ts';
+import { additionNames, additions } from './table.ts';
 
 const optionalNames = additionNames.filter((name) => additions[name].limitedBy === undefined);
 

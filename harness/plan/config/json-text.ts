@@ -1,10 +1,11 @@
 // Parses JSON from a user's file.
 
 import * as v from 'valibot';
+import type { Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
 
 /** Throws UsageError that names the file. */
-export function jsonOf(text: string, path: string): unknown {
+export function jsonOf(text: string, path: string): Json {
   try {
     return JSON.parse(text);
   } catch (error) {

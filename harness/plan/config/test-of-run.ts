@@ -2,14 +2,9 @@
 
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
-import { adds, type TestVersion } from '../../facts/additions.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { readSavedPlan } from '../../run-directory/read-run.ts';
-import { versionOfRun } from '../additions/recorded-version.ts';
-import { splitCommand, toArgv } from '../flags/config-command.ts';
-import { withRecordedStart } from '../released/recorded-start.ts';
-import { withRecordedStop } from '../released/recorded-stop.ts';
-import { testOfCommand } from '../released/saved-command.ts';
+import { configFromArgv, splitCommand, toArgv } from '../flags/config-command.ts';
 import { settings } from '../settings/settings.ts';
 import { parseSavedConfig, type SavedConfig, without } from './saved-config.ts';
 
@@ -18,8 +13,6 @@ export interface TestOfRun {
   readonly config: SavedConfig;
   /** What `rememberStart` was given when the test ran. */
   readonly identity: readonly string[];
-  readonly writtenFor?: TestVersion | undefined;
-  readonly hasDeletes?: true;
 }
 
 /** Identifies a test regardless of its seed. */
@@ -30,23 +23,13 @@ export function identityOf(config: SavedConfig): readonly string[] {
 /** Throws UsageError for a run whose test was not saved, or is invalid. */
 export function testOfRun(
   directory: string,
-  plan: Pick<PlanSummary, 'config' | 'command' | 'seed' | 'durableStart'> & Partial<PlanSummary>,
+  plan: Pick<PlanSummary, 'config' | 'command' | 'seed'>,
 ): TestOfRun {
   const argv = splitCommand(plan.command);
   if (plan.config === undefined) refuseUnsavedTest(directory, argv, plan.seed);
-  const recorded = { ...plan, faults: (plan.faults ?? []).map(({ name }) => name) };
   try {
-    if (plan.config !== undefined) {
-      const config = parseSavedConfig(plan.config);
-      return {
-        config: withRecordedStop(withRecordedStart(config, recorded), plan),
-        identity: identityOf(config),
-        writtenFor: versionOfRun(plan),
-        ...(adds(plan, 'deletes') && { hasDeletes: true }),
-      };
-    }
-    const { config, identity } = testOfCommand(argv);
-    return { config: withRecordedStart(config, recorded), identity };
+    const config = plan.config === undefined ? configFromArgv(argv) : parseSavedConfig(plan.config);
+    return { config, identity: identityOf(config) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     throw new UsageError(`${directory}: the test in its run.json is invalid: ${error.message}`, {
@@ -69,9 +52,8 @@ export async function readSimulatedTest(directory: string): Promise<TestOfRun> {
   throw new UsageError(`${directory}: its command has --env ${environment}; only --env sim can be replayed`);
 }
 
-function refuseUnsavedTest(directory: string, [name, workload]: readonly string[], seed: number): void {
-  // Library runs of early versions have a command without a workload.
-  if (name === undefined || (workload === '--seed' && name === 'test'))
+function refuseUnsavedTest(directory: string, [name]: readonly string[], seed: number): void {
+  if (name === undefined)
     throw new UsageError(
       `${directory}: was created through the library, with a test that could not be saved as data; rerun your program with seed ${seed}`,
     );

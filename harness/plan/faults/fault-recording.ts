@@ -8,7 +8,6 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { defined } from '../../core/defined.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { adds, type TestVersion } from '../../facts/additions.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { pairsOf, upgradeEntry } from '../../facts/version-pair.ts';
 import { type OpGenerator, pipe } from '../../generator/generator.ts';
@@ -18,7 +17,6 @@ import { sequence } from '../../generator/sources.ts';
 import { sleep, timeLimit } from '../../generator/timing.ts';
 import type { FaultBand } from '../../nemesis/nemesis.ts';
 import { faultBands } from '../../nemesis/registry.ts';
-import { versionOfRun } from '../additions/recorded-version.ts';
 
 export interface FaultRecording {
   readonly nodes: readonly string[];
@@ -35,13 +33,8 @@ export interface FaultRecording {
    * time.
    */
   readonly isFinding?: true;
-  /** The finding's violation is that a node did not come back. */
-  readonly isOfRecovery?: true;
-  /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
-  readonly durableStart?: true;
-  readonly writtenFor?: TestVersion;
-  /** The test had the addition `deletes`. */
-  readonly hasDeletes?: true;
+  /** The faults could destroy what nodes wrote in their first start. */
+  readonly firstStartLoss?: true;
   /** Scripted client operations that replace the workload's. */
   readonly operations?: readonly RecordedOperation[];
 }
@@ -103,9 +96,7 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
   return {
     nodes: plan.nodes,
     faults: nemesisValues(plan),
-    ...(plan.durableStart && { durableStart: true }),
-    ...defined({ writtenFor: versionOfRun(plan) }),
-    ...(adds(plan, 'deletes') && { hasDeletes: true }),
+    ...(Object(plan.config).firstStartLoss === true && { firstStartLoss: true }),
     seed: plan.seed,
     lengthMs: Math.max(0, end - start) / nanosPerMs,
     calls,

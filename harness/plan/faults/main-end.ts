@@ -6,7 +6,6 @@ import type { History } from '../../../checkers/history/history.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
-import { unmarkedFailoverMs } from '../released/unmarked-failover.ts';
 
 /** The time limit, and what the opening lap and the first failover have added to it. `plan` is the one that the run saved. */
 export function dueEndMs(plan: PlanSummary, config: SavedConfig, history: History): number {
@@ -14,7 +13,6 @@ export function dueEndMs(plan: PlanSummary, config: SavedConfig, history: Histor
   const hadStorms = faultCalls(history).some(({ outcome }) => outcome.evidence.conditions !== undefined);
   if (hadStorms) return Math.floor(actualEndMs(plan, history));
   if (config.faultCalls !== undefined || config.faults !== undefined) return limitMs;
-  if (!plan.marksAddedCalls) return limitMs + unmarkedFailoverMs(history, limitMs);
   const { from = 0, to = 0 } = firstFailoverOf(history) ?? {};
   return limitMs + Math.floor((to - from) / nanosPerMs);
 }

@@ -1,4 +1,4 @@
-// Reads the faults that `--faults` replays from a run directory, a kept finding, or a file that --shrink has written.
+// Reads the faults that `--faults` replays from a run directory, a kept finding, or a fault schedule.
 
 import { readFile, stat } from 'node:fs/promises';
 import * as v from 'valibot';
@@ -9,7 +9,7 @@ import { UsageError } from '../../core/errors.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { readSimulationFacts } from '../../simulator/simulation-facts.ts';
-import { testVersions } from '../additions/table.ts';
+import { migrateSchedule } from '../../stored/finding.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
 import { parseSavedConfig } from '../config/saved-config.ts';
 import type { TestConfig } from '../config/test-config.ts';
@@ -28,11 +28,8 @@ const fileShape = v.strictObject({
   seed: nonNegativeInteger,
   lengthMs: milliseconds,
   calls: callsShape,
-  durableStart: v.exactOptional(v.literal(true)),
-  writtenFor: v.exactOptional(v.picklist(testVersions)),
-  hasDeletes: v.exactOptional(v.literal(true)),
+  firstStartLoss: v.exactOptional(v.literal(true)),
   isFinding: v.exactOptional(v.literal(true)),
-  isOfRecovery: v.exactOptional(v.literal(true)),
   operations: v.exactOptional(
     v.array(
       v.strictObject({
@@ -107,7 +104,7 @@ async function readFaultFile(path: string): Promise<FaultRecording> {
   const place = `--faults ${path}`;
   const json = jsonOf(text, place);
   if (Object(json).violation !== undefined) return recordingOf(parseFinding(text, place));
-  const { format: _format, ...recording } = shaped(json, fileShape, place);
+  const { format: _format, ...recording } = shaped(migrateSchedule(json), fileShape, place);
   return recording;
 }
 

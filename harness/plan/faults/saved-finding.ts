@@ -3,18 +3,15 @@
 
 import * as v from 'valibot';
 import type { Json } from '../../../checkers/json.ts';
-import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
-import { nodesCheck } from '../../verdict/checks/recovery.ts';
-import { testVersions } from '../additions/table.ts';
+import { migrateFinding } from '../../stored/finding.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
 import { configFromArgv, splitCommand } from '../flags/config-command.ts';
-import { versionOfReleasedFinding } from '../released/saved-versions.ts';
 import type { FaultRecording } from './fault-recording.ts';
 
-/** Increased when a member changes its meaning or is removed. Every version reads the formats before it. */
-export const findingFormat = 1;
+/** Increased when a member changes its meaning or is removed. */
+export const findingFormat = 2;
 
 export const milliseconds = v.pipe(v.number(), v.minValue(0));
 export const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -44,7 +41,7 @@ const shape = v.strictObject({
   seed: nonNegativeInteger,
   /** Enough tries to reproduce the violation reliably for as long as the bug exists. */
   tries: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(1000)),
-  /** How often it reproduced when it was saved. Absent in files of earlier versions. */
+  /** How often it reproduced when it was saved, if that was measured. */
   reproduced: v.exactOptional(
     v.pipe(
       v.strictObject({ failures: nonNegativeInteger, runs: nonNegativeInteger }),
@@ -53,12 +50,6 @@ const shape = v.strictObject({
   ),
   nodes: v.array(text),
   faults: v.array(text),
-  /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
-  durableStart: v.exactOptional(v.literal(true)),
-  /** The version whose additions the test had. Absent for the built-in register, and up to version 0.7.0. */
-  writtenFor: v.exactOptional(v.picklist(testVersions)),
-  /** The test had the addition `deletes`. */
-  hasDeletes: v.exactOptional(v.literal(true)),
   /** How long operations run with these faults. */
   lengthMs: milliseconds,
   calls: callsShape,
@@ -72,7 +63,7 @@ export function parseFinding(content: string, path: string): KeptFinding {
   const format = Object(json).format as unknown;
   if (typeof format === 'number' && format > findingFormat)
     throw new UsageError(`${path}: has format ${format}, which needs a newer version of Faultline`);
-  return shaped(json, shape, path);
+  return shaped(migrateFinding(json), shape, path);
 }
 
 /** The test without its faults and seed. Throws UsageError. */
@@ -94,26 +85,7 @@ function inLine(value: unknown): string {
 }
 
 /** For `--faults`. */
-export function recordingOf({
-  nodes,
-  faults,
-  seed,
-  lengthMs,
-  calls,
-  durableStart,
-  hasDeletes,
-  kinds,
-  failedOn,
-  writtenFor = versionOfReleasedFinding(failedOn),
-}: KeptFinding): FaultRecording {
-  return {
-    nodes,
-    faults,
-    seed,
-    lengthMs,
-    calls,
-    isFinding: true,
-    ...(kinds.includes(nodesCheck) && { isOfRecovery: true }),
-    ...defined({ durableStart, writtenFor, hasDeletes }),
-  };
+export function recordingOf({ test, nodes, faults, seed, lengthMs, calls }: KeptFinding): FaultRecording {
+  const firstStartLoss = splitCommand(test).includes('--first-start-loss');
+  return { nodes, faults, seed, lengthMs, calls, isFinding: true, ...(firstStartLoss && { firstStartLoss }) };
 }

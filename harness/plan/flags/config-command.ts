@@ -1,4 +1,4 @@
-// Prints the `faultline test` command of a config, and parses the commands that findings and older runs store.
+// Prints the `faultline test` command of a config, and parses the commands that findings store.
 
 import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';

@@ -6,8 +6,6 @@ export interface Flag<Value = unknown> {
   /** Also determines the type of the flag's values. */
   readonly default: Value;
   readonly choices?: readonly string[];
-  /** The choice for which a text is another spelling. */
-  readonly findChoice?: (text: string) => string | undefined;
   /** Stands for the value in the help, such as `DURATION`. */
   readonly placeholder?: string;
   /** Another name; a single letter takes a single dash. */

@@ -142,13 +142,13 @@ function refuseWrongValues(
   { name: command, positionals, flags }: Syntax,
   values: ReadonlyMap<string, unknown>,
 ) {
-  for (const [name, { missing, choices, findChoice, conflicts }] of Object.entries({
+  for (const [name, { missing, choices, conflicts }] of Object.entries({
     ...positionals,
     ...flags,
   })) {
     const value = values.get(name);
     if (value === undefined && missing !== undefined) throw new UsageError(`${command}: ${missing}`);
-    if (typeof value === 'string' && choices?.includes(findChoice?.(value) ?? value) === false)
+    if (typeof value === 'string' && choices?.includes(value) === false)
       throw unknownName(name in positionals ? command : `--${name}`, value, choices);
     const other = conflicts?.find((each) => value !== undefined && values.has(each));
     if (other !== undefined) throw new UsageError(`--${name} and --${other} cannot be used together`);

@@ -28,8 +28,8 @@ export function defaultText(setting: Option): string | undefined {
 
 /** The flag has no default value, so that a config holds only what the user chose. */
 function flagOf(setting: Option): Flag {
-  const { help, alias, type } = setting;
-  const { flagKind: kind, choices, findChoice } = type;
+  const { help, alias, type, isHidden } = setting;
+  const { flagKind: kind, choices } = type;
   const shownDefault = defaultText(setting);
   return {
     kind,
@@ -37,7 +37,7 @@ function flagOf(setting: Option): Flag {
     describe: `${help}${choices ? `: ${choices.join(', ')}` : ''}${shownDefault ? ` [default: ${shownDefault}]` : ''}`,
     default: kind === 'switch' ? false : undefined,
     ...(choices && { choices }),
-    ...(findChoice && { findChoice }),
+    ...(isHidden && { isHidden }),
     ...(alias !== undefined && { alias }),
   };
 }

@@ -4,7 +4,6 @@
 import { allWorkloads, smallestSize, type WorkloadSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { givenSettings, type TestConfig, withDefaults } from '../config/test-config.ts';
-import { isBuiltIn } from '../environments.ts';
 import { defaultFaultsOf } from '../faults/default-faults.ts';
 import { formatDurationMs } from '../flags/duration.ts';
 import type { TestTraits } from './scopes.ts';
@@ -64,7 +63,6 @@ function traitsOf(config: TestConfig): TestTraits {
     environment: typeof environment === 'string' ? environment : environment.name,
     isCustomEnvironment: typeof environment === 'object',
     isMaelstrom: bin !== undefined,
-    isBuiltIn: bin === undefined && isBuiltIn(config.system),
     nemesis,
     keepsCluster: config.keep === true,
     workload: {

@@ -9,7 +9,6 @@ export interface TestTraits {
   readonly environment: string;
   readonly isCustomEnvironment: boolean;
   readonly isMaelstrom: boolean;
-  readonly isBuiltIn: boolean;
   /** The values of `--nemesis`. */
   readonly nemesis: readonly string[];
   readonly keepsCluster: boolean;
@@ -69,12 +68,6 @@ export const maelstromNodes: Scope = {
   whyIgnored: ({ isMaelstrom }) => !isMaelstrom && 'it is for Maelstrom nodes (--bin)',
 };
 
-export const otherSystems: Scope = {
-  text: 'all systems but the built-in register',
-  whyIgnored: ({ isBuiltIn }) => isBuiltIn && 'the built-in register is tested alike in every version',
-};
-
-/** `planTest` rejects these settings for other systems. */
 export const builtInRegister: Scope = {
   text: 'the built-in register',
   whyIgnored: ({ isMaelstrom }) => isMaelstrom && 'it is for the built-in register',
@@ -116,18 +109,8 @@ export const testsWithAddition: Scope = {
   text: 'tests that have the addition',
   whyIgnored({ plan }, name) {
     if (plan === undefined || plan.turnedOff?.some((each) => each === name)) return false;
-    const isUnpinned = plan.writtenFor !== undefined && !plan.isPinned;
-    return `the test does not have this addition${isUnpinned ? `; it counts as written for version ${plan.writtenFor}` : ''}`;
+    return 'the test does not have this addition';
   },
-};
-
-export const testsWithRecovery: Scope = {
-  text: 'tests that wait for a recovery',
-  whyIgnored: ({ plan }) =>
-    plan !== undefined &&
-    plan.recoveryTimeoutMs === undefined &&
-    !adds(plan, 'recovery-wait') &&
-    'the test waits for no recovery',
 };
 
 export const severalNodes: Scope = {

@@ -23,6 +23,8 @@ export interface Option {
   /** Describes a default that depends on other settings or on the system. */
   readonly defaultText?: string;
   readonly help: string;
+  /** It is left out of the help and the manual's tables. */
+  readonly isHidden?: true;
 }
 
 export interface Setting extends Option {

@@ -3,6 +3,7 @@
 import { parseJson } from '../../../checkers/json.ts';
 import { parseEngineHost } from '../../../docker/engine/engine-host.ts';
 import { UsageError } from '../../core/errors.ts';
+import { findVersionError } from '../../core/required-version.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { parseBackground } from '../../verdict/laps/background-errors.ts';
 import { durationMs } from '../flags/duration.ts';
@@ -26,8 +27,6 @@ export interface ValueType<Value, FlagKind extends Flag['kind'] = Flag['kind']> 
   /** Stands for the value in the manual, such as `DURATION`. */
   readonly placeholder: string;
   readonly choices?: readonly string[];
-  /** The choice for which a text is another spelling. */
-  readonly findChoice?: (text: string) => string | undefined;
   /** The value can name a file, a command, an image or a host, so it is not taken from a foreign results directory. */
   readonly isExternal?: true;
   /** Throws UsageError. */
@@ -50,6 +49,14 @@ export const boolean: ValueType<boolean, 'switch'> = {
 export function keyword(placeholder: string): ValueType<string, 'text'> {
   return { kinds: ['text'], flagKind: 'text', placeholder, parse: (text) => text, format: String };
 }
+
+export const faultlineVersion: ValueType<string, 'text'> = {
+  ...keyword('VERSION'),
+  validate(required, flag) {
+    const problem = findVersionError(required);
+    if (problem !== undefined) throw new UsageError(`--${flag}: the test ${problem}`);
+  },
+};
 
 /** Text that names something outside Faultline: a file, a command, an image or a host. */
 export function external(placeholder: string): ValueType<string, 'text'> {

@@ -2,8 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { join } from '../../../checkers/checker.ts';
-import { awaitRecoveryCall, lapValue } from '../../../checkers/faults/liveness.ts';
-import { done, fail, invoke, phase, scripted } from '../../../checkers/history/scripted-history.fixture.ts';
+import { done, fail, invoke, scripted } from '../../../checkers/history/scripted-history.fixture.ts';
 import type { CostLimits } from '../../api/run.ts';
 import { costsOf } from './costs.ts';
 
@@ -59,55 +58,4 @@ it('gives no latency for elements that never reached all nodes, and passes no li
   expect(summary).not.toContain('latency');
   expect(measured).not.toHaveProperty('highestMs');
   expect(costs({ highestMs: 600 }, true, details).validity).toBe('unknown');
-});
-
-it('leaves the keys that are written once out', () => {
-  const write = (key: string, type: 'ok' | 'fail') => [
-    { ...invoke(0, 'write', 1), key },
-    { ...invoke(0, 'write', 1), key, type, ...(type === 'fail' && { error: { code: 'refused' } }) },
-  ];
-  const plan = {
-    faults: [],
-    costLimits: { failed: 1 },
-    concurrency: 1,
-    rate: 1,
-    lapCalls: ['write'],
-    workload: 'register',
-  };
-  const failedIn = (...ops: ReturnType<typeof write>[]) =>
-    costsOf({}, scripted(...ops.flat()), { ...plan, additions: ['write-once-keys'] })?.details;
-  expect(failedIn(write('k1', 'ok'), write('k1000002', 'fail'))).toMatchObject({ failed: 0 });
-  expect(failedIn(write('k1', 'fail'), write('k1000002', 'ok'))).toMatchObject({ failed: 1 });
-  // A store that refuses both kinds of keys may be full, or broken.
-  const full = [write('k1', 'ok'), write('k1000002', 'ok'), write('k1000003', 'fail'), write('k2', 'fail')];
-  expect(failedIn(...full)).toMatchObject({ failed: 0.5 });
-  // A stored run of 0.7.0 lists no additions.
-  for (const recorded of [plan, { ...plan, additions: [], config: { faults: 'finding.json' } }])
-    expect(costsOf({}, scripted(...full.flat()), recorded)?.details).toMatchObject({ failed: 0 });
-});
-
-it('lets the calls of laps lower a figure, but never raise it', () => {
-  const failedRead = [invoke(1, 'read'), fail(1, 'read')];
-  const lap = { process: 'nemesis', f: awaitRecoveryCall, value: lapValue } as const;
-  const withLaps = scripted(
-    ...phase('warm-up'),
-    ...failedRead,
-    ...done(0, 'add', 1),
-    ...failedRead,
-    ...phase('main'),
-    ...done(0, 'add', 2),
-    ...done(0, 'add', 3),
-    { ...lap, type: 'invoke' },
-    ...failedRead,
-    { ...lap, type: 'info' },
-  );
-  // Events are a millisecond apart, and a lap of 48 calls takes two.
-  const plan = { faults: [], costLimits: { failed: 1 }, concurrency: 1, rate: 24_000 };
-  expect(costsOf({}, withLaps, { ...plan, lapCalls: ['read'] })?.details).toMatchObject({ failed: 0.25 });
-  expect(costsOf({}, withLaps, plan)?.details).toMatchObject({ failed: 0.5 });
-  const withGoodLap = scripted(...failedRead, { ...lap, type: 'invoke' }, ...done(0, 'add', 1), {
-    ...lap,
-    type: 'info',
-  });
-  expect(costsOf({}, withGoodLap, { ...plan, lapCalls: ['read'] })?.details).toMatchObject({ failed: 0.5 });
 });

@@ -10,9 +10,9 @@ import type { MessageCount } from '../../core/environment.ts';
 import type { Control } from '../../facts/recorded-facts.ts';
 import { isSlowWithoutFaults, lastingSlowdowns } from '../laps/slowdowns.ts';
 import { quotaAdvice } from '../notes/added-keys-advice.ts';
-import { type CountedPlan, countedCalls } from './counted-calls.ts';
+import { countedCalls } from './counted-calls.ts';
 
-interface Costed extends CountedPlan {
+interface Costed {
   readonly faults: readonly FaultBandLike[];
   readonly messageCounts?: readonly MessageCount[] | undefined;
   readonly costLimits?: CostLimits;
@@ -35,9 +35,9 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
   const { messageCounts, costLimits = {} } = costed;
   if (messageCounts === undefined && Object.keys(costLimits).length === 0) return undefined;
   const operations = countOperations(history, costed);
-  const counted = countedCalls(history, operations.invocations, costed);
+  const counted = countedCalls(history, operations.invocations);
   if (counted.length === 0) return { validity: 'unknown', summary: 'there are no operations to measure' };
-  const { medianMs, highestMs, failed } = bestFigures(history, counted);
+  const { medianMs, highestMs, failed } = figuresOf(history, counted);
   const latency = elementLatency(parts) ?? { medianMs, highestMs, to: '', unpropagated: 0 };
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
   const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
@@ -132,22 +132,15 @@ function countOperations(history: History, { faults }: Costed) {
   return { invocations, duringFaults };
 }
 
-function bestFigures(
+function figuresOf(
   history: History,
-  selections: readonly (readonly number[])[],
+  calls: readonly number[],
 ): Readonly<Record<'medianMs' | 'highestMs' | 'failed', number>> {
-  const figures = selections.map((calls) => {
-    const okMs = calls.flatMap((index) => {
-      const completion = history.partner(index);
-      const isOk = completion !== -1 && history.type(completion) === 'ok';
-      return isOk ? (history.time(completion) - history.time(index)) / 1e6 : [];
-    });
-    const [medianMs = 0, highestMs = 0] = okMs.length === 0 ? [] : quantiles(okMs, [0.5, 1]).map(rounded);
-    return { medianMs, highestMs, failed: 1 - okMs.length / calls.length };
+  const okMs = calls.flatMap((index) => {
+    const completion = history.partner(index);
+    const isOk = completion !== -1 && history.type(completion) === 'ok';
+    return isOk ? (history.time(completion) - history.time(index)) / 1e6 : [];
   });
-  return {
-    medianMs: Math.min(...figures.map(({ medianMs }) => medianMs)),
-    highestMs: Math.min(...figures.map(({ highestMs }) => highestMs)),
-    failed: Math.min(...figures.map(({ failed }) => failed)),
-  };
+  const [medianMs = 0, highestMs = 0] = okMs.length === 0 ? [] : quantiles(okMs, [0.5, 1]).map(rounded);
+  return { medianMs, highestMs, failed: 1 - okMs.length / calls.length };
 }

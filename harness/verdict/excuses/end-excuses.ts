@@ -1,6 +1,5 @@
 // The rows of the table of excuses for a failure that only the end of a run shows.
 
-import { latestPin } from '../../core/pinned-versions.ts';
 import { answerOfControl, isInControl, isNewError } from '../checks/control-evidence.ts';
 import { isOpen } from '../laps/lost-services.ts';
 import { quotaAdvice } from '../notes/added-keys-advice.ts';
@@ -55,13 +54,13 @@ const unreplicated = {
   effect: 'stall',
   text: {
     what: 'A node that lacks writes, even without faults',
-    nodes: 'Every node of a pinned system without roles',
+    nodes: 'Every node of a system without roles',
     howLong: 'If no node ever returned a write to another, unless the test has `--allow stale`',
     why: 'The store may not replicate at all, or only on a slow timer.',
   },
   endFailure(failure, run) {
-    const { isPinned, roles, nodes, allow = [] } = run.plan;
-    const mustReplicate = isPinned && roles === undefined && nodes.length > 1 && !allow.includes('stale');
+    const { roles, nodes, allow = [] } = run.plan;
+    const mustReplicate = roles === undefined && nodes.length > 1 && !allow.includes('stale');
     return (
       mustReplicate &&
       failure.kind === 'stale' &&
@@ -83,15 +82,14 @@ const unclearControl = {
       'If the control run shows it only some time after a crash, or has too few calls to show that an error is new',
     why: 'It may follow from any restart, or from none.',
   },
-  endFailure(failure, { control, plan }) {
+  endFailure(failure, { control }) {
     if (control?.afterCrash?.includes(failure.signature))
       return 'the control run shows it only after a crash, so nothing tells whether it needs a restart';
     const isUnclear =
       answerOfControl(failure, control) === 'open' && isOpen(failure) && isNewError(failure, control);
-    const wouldPinHelp = plan.writtenFor !== undefined && !plan.isPinned && !control?.hasExited;
-    const remedy = wouldPinHelp ? `use --faultline ${latestPin} for a larger sample` : 'raise --rate';
     return (
-      isUnclear && `too few calls were made before any fault or exit to show that the error is new; ${remedy}`
+      isUnclear &&
+      'too few calls were made before any fault or exit to show that the error is new; raise --rate'
     );
   },
 } as const satisfies Excuse;

@@ -17,7 +17,10 @@ export interface AbsentKeyError {
  * An error counts if that kind of call was never answered on an absent key. A node in trouble gives its errors to other calls too,
  * so no write may have got it, and no call whose key had a value.
  */
-export function findAbsentKeyErrors(history: History, plan: PlannedAdditions): readonly AbsentKeyError[] {
+export function findAbsentKeyErrors(
+  history: History,
+  plan: Partial<PlannedAdditions>,
+): readonly AbsentKeyError[] {
   if (!adds(plan, 'mixed-deletes')) return [];
   const changes = completedChanges(history);
   const unrelated = changes.filter(({ op, key }) => !isAnswer(op) && (op.f === 'write' || key === 'present'));

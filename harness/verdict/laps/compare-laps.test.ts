@@ -91,7 +91,6 @@ function runOf(opening: string, closing: string, sampledLaps: number, facts: obj
     gone: [],
     keepsCrashing: false,
     sampledLaps,
-    acceptsUsualErrors: true,
     ...facts,
   });
   return [last, plan, timeline] as const;
@@ -200,7 +199,7 @@ it('judges a call that a lap leaves out by its last outcome, and waits for one t
     const history = History.of([...before, ...calls('buy', '+')].map((op, time) => ({ ...op, time })));
     const both = { ...plan, lapCalls: ['buy', 'list'] };
     const { timeline } = judgedRun(both, history, { exits: [] }, false);
-    const facts = { to: history.length, gone: [], keepsCrashing: false, acceptsUsualErrors: true };
+    const facts = { to: history.length, gone: [], keepsCrashing: false };
     return shortfallOf(timeline.lapAt(before.length, facts), both, timeline);
   };
   expect(judge()).toMatchObject({ lost: [], isIncomplete: true });
@@ -230,7 +229,7 @@ function shortfallOfTransactions(opening: readonly Txn[], closing: readonly Txn[
   const history = History.of([...before, ...rounds(closing)]);
   const ofTxn = { ...plan, progressCalls: ['txn'], lapCalls: ['txn'] };
   const { timeline } = judgedRun(ofTxn, history, { exits: [] }, false);
-  const facts = { to: history.length, gone: [], keepsCrashing: false, acceptsUsualErrors: true };
+  const facts = { to: history.length, gone: [], keepsCrashing: false };
   return shortfallOf(timeline.lapAt(before.length, facts), ofTxn, timeline);
 }
 

@@ -2,12 +2,10 @@
 // frequent.
 
 import { actions } from '../../../checkers/actions/steps.ts';
-import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { adds } from '../../facts/additions.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import { hasAnswers } from '../../facts/tally.ts';
-import { doubtsWithOpenRises } from '../released/open-rises.ts';
 import type { Lap, Timeline } from '../timeline.ts';
 import { isAnswer } from './call-errors.ts';
 import { type Ended, serviceOf, writesAmong } from './ended-calls.ts';
@@ -51,12 +49,7 @@ export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Sho
     withUsualCalls(each, (samples[role] ?? []).filter(hasAnswers)),
   );
   const samplesErrors = adds(plan, 'error-sample');
-  const { hasVirtualTime } = traitsOf(plan.environment);
-  const doubts = series.map((each) =>
-    lap.acceptsUsualErrors
-      ? doubtsOf(each, lap.background)
-      : doubtsWithOpenRises(each, samplesErrors, hasVirtualTime),
-  );
+  const doubts = series.map((each) => doubtsOf(each, lap.background));
   const weighing = weighLaps(doubts, {
     sampledLaps: lap.sampledLaps ?? 0,
     samplesErrors,

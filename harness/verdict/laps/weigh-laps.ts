@@ -65,7 +65,7 @@ export function weighLaps(roles: readonly Doubts[], circumstances: Circumstances
     ({ isProven, share }) => isProven || (isDisturbed && (samplesErrors || share.errors > 0)),
   );
   const standing = rises.filter(({ isLasting, isProven }) => isLasting || isProven);
-  // Without the addition, a test was sized for the six laps that released versions could make after the timeout.
+  // Turning the addition off also limits the sample to the fewest laps that can be pooled.
   const isAtLimit = !samplesErrors && sampledLaps >= minPooledLaps;
   const isMeasured = ({ error }: Rise): boolean =>
     standing.some((each) => each.error === error && (isAtLimit || each.share.errors >= enoughErrors));

@@ -8,10 +8,9 @@ import type { PlanSummary } from '../../facts/plan-summary.ts';
 
 const remedy = 'use --without write-once-keys';
 
-/** After a fault, such a loss is what these keys are there to find. */
 export function evictionAdvice(plan: PlanSummary, found: readonly Counterexample[]): readonly string[] {
   const isOfAddedKeys = found.length > 0 && found.every(({ key }) => isWriteOnceKey(key));
-  if (!isOfAddedKeys || !adds(plan, 'write-once-keys') || plan.faults.length > 0) return [];
+  if (!isOfAddedKeys || !adds(plan, 'write-once-keys') || plan.system.name === 'register') return [];
   return [`if the store evicts or expires keys by design, ${remedy}`];
 }
 

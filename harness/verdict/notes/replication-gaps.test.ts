@@ -23,12 +23,7 @@ const heal = fault('stop-partition');
 function runOf(steps: readonly Events[], more: Partial<JudgedPlan> = {}) {
   const plan = { nodes: ['n1', 'n2', 'n3'], faults: faultBands(['partition']), environment: 'sim' };
   const history = History.of(steps.flat().map((op, time) => ({ ...op, time })));
-  return judgedRun(
-    { ...plan, workload: 'register', writtenFor: '0.8', ...more },
-    history,
-    { exits: [] },
-    false,
-  );
+  return judgedRun({ ...plan, workload: 'register', ...more }, history, { exits: [] }, false);
 }
 
 const apart = [write('n1', 1), write('n2', 2), read('n1', 1), read('n2', 2)];
@@ -55,11 +50,10 @@ it.each([
   expect(replicationGaps(runOf(steps))).toEqual([]);
 });
 
-it('a pinned store that never replicates is not excused for doing so without faults', () => {
+it('a store that never replicates is not excused for doing so without faults', () => {
   const effectOn = (steps: readonly Events[], more: Partial<JudgedPlan>) =>
     excuseEndFailure({ kind: 'stale', signature: 'lacks writes' }, runOf(steps, more))?.effect;
-  expect(effectOn(apart, { isPinned: true })).toBe('stall');
-  expect(effectOn([...apart, read('n2', 1)], { isPinned: true })).toBe('valid');
-  expect(effectOn(apart, { isPinned: true, allow: ['stale'] })).toBe('valid');
-  expect(effectOn(apart, {})).toBe('valid');
+  expect(effectOn(apart, {})).toBe('stall');
+  expect(effectOn([...apart, read('n2', 1)], {})).toBe('valid');
+  expect(effectOn(apart, { allow: ['stale'] })).toBe('valid');
 });

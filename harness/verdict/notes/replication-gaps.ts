@@ -15,11 +15,10 @@ import { idleNodes } from './idle-nodes.ts';
 /** Their reads return what was written, as it was written. */
 const plainWorkloads: readonly unknown[] = ['register', 'set'];
 
-/** For a run without a failover. Nodes with roles need not replicate, and the built-in register has no adapter to get wrong. */
+/** For a run without a failover. Nodes with roles need not replicate. */
 export function replicationGaps(run: JudgedRun): readonly ExcusedEvent[] {
   const { plan, isPartial } = run;
-  if (isPartial || plan.nodes.length < 2 || plan.roles !== undefined || plan.writtenFor === undefined)
-    return [];
+  if (isPartial || plan.nodes.length < 2 || plan.roles !== undefined) return [];
   const reason = whyNotShown(run);
   if (reason === undefined) return [];
   const sentence = 'replication was not checked';

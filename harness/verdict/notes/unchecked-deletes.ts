@@ -9,7 +9,6 @@ import { unreadKeys } from '../excuses/listed-excuses.ts';
 import { excusedEvent } from '../judgement.ts';
 
 export function uncheckedDeletes({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {
-  if (plan.scheduleDropsDeletes) return unchecked('the fault schedule lacks `"hasDeletes": true`');
   if (!adds(plan, 'deletes') || isPartial) return [];
   const counts = countDeletes(timeline.history);
   return counts.read > 0 ? [] : unchecked(reasonOf(counts));

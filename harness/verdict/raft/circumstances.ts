@@ -5,7 +5,6 @@ import type { FaultCall } from '../../../checkers/faults/fault-spans.ts';
 import { isWait } from '../../../checkers/faults/liveness.ts';
 import type { Circumstances } from '../../../checkers/raft/rules/knowledge.ts';
 import type { NodeName } from '../../core/environment.ts';
-import { hasPin } from '../../core/pinned-versions.ts';
 import { isSample, type StatusLine } from '../../facts/status-lines.ts';
 import { faultNames } from '../../nemesis/registry.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
@@ -31,7 +30,6 @@ export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine
     stateLostAt,
     powerLosses: listPowerLosses(timeline.history, timeline.calls),
     requestedChanges: requestedChangesOf(timeline.history, changeCalls, plan.nodes),
-    presumesVoters: hasPin(plan.writtenFor, '0.10'),
     firstFaultAt: firstFault === undefined ? Infinity : timeOf(firstFault),
     commitSamples: statusLines
       .filter(isSample)

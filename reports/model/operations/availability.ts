@@ -136,7 +136,7 @@ export function runAvailability({ history, plan, result }: TestRun, facts: RunFa
   const answers = answerTimes(history, facts);
   const spans = shadedSpans(history, plan.faults);
   const isSlowAtEnd = (result.excused ?? []).some(({ excuse }) => excuse === slowLap.id);
-  const ownFaultsFrom = plan.isPinned ? (firstFailoverOf(history)?.to ?? 0) : 0;
+  const ownFaultsFrom = firstFailoverOf(history)?.to ?? 0;
   const recoveries = faultImpacts(answers, spans, facts.end).flatMap(({ span, before, recovered }) => {
     if (!span.isHealed || before === undefined) return [];
     const next = Math.min(facts.end, ...spans.filter(({ from }) => from >= span.to).map(({ from }) => from));
@@ -145,13 +145,11 @@ export function runAvailability({ history, plan, result }: TestRun, facts: RunFa
     const nanos = (staysSlow ? undefined : recovered) ?? next - span.to;
     return span.to <= ownFaultsFrom && nanos <= failoverGraceNanos ? [] : [nanos];
   });
-  const shares = countedCalls(history, [...facts.invocations], plan).map((calls) => {
-    const completions = calls.map((index) => history.partner(index));
-    const answered = completions.filter((index) => index !== -1 && isAnswer(history, index));
-    return answered.length / calls.length;
-  });
+  const calls = countedCalls(history, [...facts.invocations]);
+  const completions = calls.map((index) => history.partner(index));
+  const answered = completions.filter((index) => index !== -1 && isAnswer(history, index));
   return {
-    ...(shares.length === 0 ? {} : { answered: Math.max(...shares) }),
+    ...(calls.length === 0 ? {} : { answered: answered.length / calls.length }),
     ...(recoveries.length === 0 ? {} : { longestRecoveryMs: Math.round(Math.max(...recoveries) / 1e6) }),
   };
 }

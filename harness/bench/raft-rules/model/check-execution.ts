@@ -34,7 +34,6 @@ export function checkExecution(execution: Execution, spelling: Spelling, damage?
     {
       stateLostAt: new Map(),
       requestedChanges: execution.requestedChanges.map(inNanoseconds),
-      presumesVoters: true,
       firstFaultAt: 0,
       commitSamples: [],
     },

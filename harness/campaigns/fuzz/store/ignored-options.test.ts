@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pinned, systemWith } from '../../../plan/additions/planned-calls.fixture.ts';
+import { systemWith } from '../../../plan/additions/planned-calls.fixture.ts';
 import { ignoredOptionWarnings } from './ignored-options.ts';
 import type { StoreSearch } from './search-space.ts';
 
@@ -8,7 +8,11 @@ it.each([
   ['mixed-deletes', { delete: () => {} }],
 ])('warns of --without %s only if the opening lacks that addition too', async (name, field) => {
   const warningsWith = (fields: object) => {
-    const fixed = { environment: 'sim', system: systemWith({ ...pinned, ...fields }), without: [name] };
+    const fixed = {
+      environment: 'sim',
+      system: systemWith({ faultline: '0.10', ...fields }),
+      without: [name],
+    };
     const search = { fixed, workloads: [{ name: 'register' }], faults: ['kill'] };
     return ignoredOptionWarnings(search as unknown as StoreSearch);
   };

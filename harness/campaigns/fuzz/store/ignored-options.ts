@@ -32,8 +32,7 @@ export async function ignoredOptionWarnings(
     .map((warning) => `in fuzzing, ${warning}`);
 }
 
-/** Turning one of these off removes a trial of the opening, even if no random trial has the addition. */
-function isAddedByOpening(name: string, { deletesRegisters, maxValueBytes }: System): boolean {
-  if (name === 'mixed-deletes') return deletesRegisters === true;
+/** Turning it off changes a trial of the opening, although no random trial has the addition. */
+function isAddedByOpening(name: string, { maxValueBytes }: System): boolean {
   return name === 'size-search' && maxValueBytes !== undefined;
 }

@@ -38,35 +38,14 @@ describe('the tests of a campaign', () => {
     ]);
   });
 
-  it('repeat a finding without the deletes that its store has gained since', async () => {
+  it('warn of a finding whose number of nodes the campaign lacks', async () => {
     const corpus = await corpusWith('faultline test register --nodes 3 --nemesis kill --seed 7');
     const omitted: string[] = [];
     await keptTests(corpus, { ...search, nodes: 7, largerSizes: [9] }, ({ level }) => omitted.push(level));
     expect(omitted).toEqual([]);
     await keptTests(corpus, { ...search, nodes: 7 }, ({ level }) => omitted.push(level));
     expect(omitted).toContain('warning');
-    expect(await keptTests(corpus, { ...search, deletesRegisters: true })).toMatchObject([
-      { without: ['deletes'] },
-    ]);
   });
-
-  it.each([
-    ['0.8', '0.10', '0.8'],
-    ['0.10', '0.8', '0.10'],
-    ['0.10', '0.10', undefined],
-  ] as const)(
-    'repeat a finding of the pin %s under the pin %s with --faultline %s',
-    async (writtenFor, version, flag) => {
-      const corpus = await corpusWith(
-        'faultline test register --nodes 3 --nemesis kill --seed 7',
-        {},
-        { writtenFor },
-      );
-      expect((await keptTests(corpus, { ...search, version })).map(({ faultline }) => faultline)).toEqual([
-        flag,
-      ]);
-    },
-  );
 
   it.each([
     ['0.8.0', { nodes: 3, largerSizes: [] }, 5],

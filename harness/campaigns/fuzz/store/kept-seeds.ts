@@ -4,15 +4,10 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { actions } from '../../../../checkers/actions/steps.ts';
 import { plural } from '../../../../checkers/plural.ts';
-import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
-import type { TestVersion } from '../../../facts/additions.ts';
 import { awaitWriteCall } from '../../../nemesis/await-write.ts';
-import { withoutDeletes } from '../../../plan/additions/recorded-deletes.ts';
-import { versionOfRun } from '../../../plan/additions/recorded-version.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
-import { readSavedPlan, readSavedVersion } from '../../../run-directory/read-run.ts';
-import { drewOwnSizes } from '../../released/fuzz/own-sizes.ts';
+import { readSavedPlan } from '../../../run-directory/read-run.ts';
 import type { Omission } from '../../runner/omission.ts';
 import { allowsTarget } from './draw-targets.ts';
 import { type DrawnSettings, drawnSettings, drawTest, trialConfig } from './draw-test.ts';
@@ -38,8 +33,8 @@ export async function keptTests(
     // A campaign that was killed leaves a directory without a plan.
     const found = await readMany(runs, (run) => readDrawnTest(join(series, run)).catch(() => undefined));
     for (const test of found.filter((each) => each !== undefined)) {
-      const { seed, drawn, version, hasDeletes } = test;
-      const keepsNodes = allowsNodes(search, test);
+      const { seed, drawn } = test;
+      const keepsNodes = allowsNodes(search, drawn);
       if (!keepsNodes) onOmission?.(resized(drawn));
       // The saved settings come first, because a seed draws another test once the adapter has more faults or settings.
       const saved = withoutIgnored(search, workload, drawn);
@@ -47,10 +42,8 @@ export async function keptTests(
         keepsNodes && isWithin(search, workload, saved)
           ? trialConfig(search, workload, seed, saved)
           : drawTest({ ...search, workloads: [workload] }, seed);
-      const repeated = search.deletesRegisters && !hasDeletes ? withoutDeletes(config) : config;
       const key = `${workload.name} ${seed}`;
-      const faultline = version === search.version ? undefined : version;
-      if (!tests.has(key)) tests.set(key, { ...repeated, ...defined({ faultline }) });
+      if (!tests.has(key)) tests.set(key, config);
     }
   }
   return [...tests.values()];
@@ -59,29 +52,22 @@ export async function keptTests(
 interface DrawnTest {
   readonly seed: number;
   readonly drawn: DrawnSettings;
-  /** The version whose additions it had. Other calls might not bring its violation about. */
-  readonly version: TestVersion | undefined;
-  readonly hasDeletes: boolean;
-  readonly hasOwnSize: boolean;
 }
 
 async function readDrawnTest(directory: string): Promise<DrawnTest> {
   const plan = await readSavedPlan(directory);
-  const { config, hasDeletes = false } = testOfRun(directory, plan);
+  const { config } = testOfRun(directory, plan);
   const given = drawnSettings.filter((name) => config[name] !== undefined);
   return {
     seed: plan.seed,
-    hasDeletes,
-    hasOwnSize: drewOwnSizes(await readSavedVersion(directory)),
-    version: versionOfRun(plan),
     drawn: Object.fromEntries(given.map((name) => [name, config[name]])),
   };
 }
 
 /** A store that is fuzzed in several sizes has no fixed members. */
-function allowsNodes({ nodes, largerSizes }: StoreSearch, { drawn, hasOwnSize }: DrawnTest): boolean {
+function allowsNodes({ nodes, largerSizes }: StoreSearch, drawn: DrawnSettings): boolean {
   if (nodes === undefined || String(drawn.nodes) === String(nodes)) return true;
-  return largerSizes !== undefined && (largerSizes.length > 0 || hasOwnSize);
+  return largerSizes !== undefined && largerSizes.length > 0;
 }
 
 function resized({ nodes = 3 }: DrawnSettings): Omission {

@@ -1,7 +1,6 @@
 // What the tests of a store's fuzz campaign are drawn from.
 
 import { actions } from '../../../../checkers/actions/steps.ts';
-import type { TestVersion } from '../../../facts/additions.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { FuzzOptions } from '../fuzz-options.ts';
@@ -53,8 +52,6 @@ export interface StoreSearch {
   /** The size of the values in the opening's trial with large ones. Absent if it has no such trial. */
   readonly largeValueBytes?: number;
   readonly deletesRegisters?: boolean;
-  /** The version whose additions its trials get. */
-  readonly version?: TestVersion | undefined;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
   /** It has forbidden log lines, which a killed node may still hold in a buffer. */

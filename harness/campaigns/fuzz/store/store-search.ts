@@ -8,7 +8,6 @@ import { serverRoles } from '../../../core/system-roles.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
 import { stormFault } from '../../../facts/storm-conditions.ts';
 import { hasStorm } from '../../../nemesis/storm/storm-faults.ts';
-import { versionOf } from '../../../plan/additions/table.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { resolveSettings, settingNames } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
@@ -49,7 +48,6 @@ async function plannedSearch(options: SearchOptions, onlySize?: number): Promise
   const fixed = testSettingsOf(options);
   const search: StoreSearch = {
     fixed,
-    version: versionOf({ ...fixed, workload: 'register' }, system),
     workloads: [],
     ...searchedFaults(system, options, nodeCount(nodes ?? 3)),
     ...defined({ nodes, maxOutageMs: options.maxOutageMs }),

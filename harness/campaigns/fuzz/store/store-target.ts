@@ -4,7 +4,6 @@ import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
 import { partialFailFastWarning, planConfig } from '../../../plan/plan-config.ts';
-import { pinAdvice } from '../../../plan/released/pin-advice.ts';
 import { ignoredFlagIn } from '../../../plan/settings/ignored-settings.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
 import { requireSimulator } from '../../../simulator/launch.ts';
@@ -40,14 +39,13 @@ export async function storeTarget(
   expected: readonly ExpectedViolation[],
 ): Promise<FuzzTarget> {
   const searched = await storeSearch(options);
-  const { plan: example, warnings, missingPin } = await planConfig(drawTest(searched, 1));
+  const { plan: example, warnings } = await planConfig(drawTest(searched, 1));
   const isSimulated = example.environment.simulatesController === true;
   const restrictions = isSimulated ? await requireSimulator(imagesOf(example.system).length > 0) : [];
   const notes = [
     ...restrictions,
     ...warnings.filter(appliesToEveryTrial),
     ...(await ignoredOptionWarnings(searched, plan.isUsedElsewhere)),
-    ...(missingPin ? pinAdvice([missingPin]) : []),
   ];
   const roles = (example.system.roles ?? []).map(({ system, ...role }) => ({
     ...role,
@@ -219,7 +217,6 @@ function leftOutOf(search: StoreSearch, options: SearchOptions, system: System):
   const hasDeletes = system.deletesRegisters === true && consistency === 'linearizable';
   const ofRegisters = registerOmissions({
     hasDeletes,
-    hasMixedDeletes: hasDeletes,
     hasLargeValues: system.maxValueBytes !== undefined,
   });
   return [

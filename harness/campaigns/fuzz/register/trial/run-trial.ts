@@ -117,6 +117,9 @@ export interface TrialOptions extends Pick<FaultContext, 'happened' | 'step'> {
 /** A simulated second of a normal trial has a few thousand events. Higher limits would cost more time than a hundred trials. */
 const maxEventsPerSecond = 30_000;
 
+/** A trial has its own faults and its own last phase. */
+const trialOmissions = ['laps', 'failover', 'write-once-keys', 'deletes', 'last-look', 'raft-stop'];
+
 /** Throws UsageError for a trial that cannot be run. */
 export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan {
   let world: World | undefined;
@@ -164,6 +167,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     nodes: scenario?.nodes ?? trial.nodes,
     nemesis: nemesis.length === 0 ? ['none'] : nemesis,
     failFast: endsAt === 'violation',
+    without: trialOmissions,
     ...(out === undefined ? {} : { out }),
   });
   // Trials check liveness in their last phase, with a minority that stays broken.
@@ -176,6 +180,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
       requiredOnlyAfter: ['cas'],
     },
     recovery: undefined,
+    returnTimeoutMs: undefined,
     ...(faults && { faultCalls: scriptOfFaults(faults) }),
     ...(trial.draws && { makeFault: makeReleasedFault }),
     findBrokenChecks: (history: History, error: unknown) =>

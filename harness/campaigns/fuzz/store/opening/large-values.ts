@@ -1,10 +1,9 @@
 // The part of the opening with large values. No other trial has them, since they can triple what a store costs.
-// It has the version that searches for the store's limit, whatever the adapter's pin.
 
 import type { NodeName } from '../../../../core/environment.ts';
 import { UsageError } from '../../../../core/errors.ts';
 import { awaitWriteCall } from '../../../../nemesis/await-write.ts';
-import { additions, isTurnedOff } from '../../../../plan/additions/table.ts';
+import { isTurnedOff } from '../../../../plan/additions/table.ts';
 import { planConfig } from '../../../../plan/plan-config.ts';
 import { trialConfig } from '../draw-test.ts';
 import type { StoreSearch } from '../search-space.ts';
@@ -53,7 +52,6 @@ export function largeValues(search: OpeningSearch): Script {
     opTimeoutMs: 2 * transferMs,
     // Some stores rewrite all of their data on each write.
     load: { largeValueBytes, rate: 20 },
-    version: additions['size-search'].since,
   };
 }
 

@@ -1,6 +1,6 @@
-// The part of the opening in which deletes meet other calls. It has the version that adds them, whatever the adapter's pin.
+// The part of the opening in which deletes meet other calls.
 
-import { additions, isTurnedOff } from '../../../../plan/additions/table.ts';
+import { isTurnedOff } from '../../../../plan/additions/table.ts';
 import { atAll, firstAim, type OpeningSearch } from './aims.ts';
 import { briefMs, crashes, type Script, strike } from './parts.ts';
 
@@ -19,7 +19,6 @@ export function mixedDeletes(search: OpeningSearch): Script {
     onlyWorkload: 'register',
     load: { rate },
     concurrency: Math.max(minClients, 2 * search.nodeNames.length),
-    version: additions['mixed-deletes'].since,
   };
 }
 

@@ -163,15 +163,13 @@ function configOf(
     hasSmallThresholds,
     settings: chosen = {},
     concurrency = 12,
-    version,
     hasShortLivedKeys,
   }: Script,
   workload: SearchedWorkload,
   seed: number,
   load: DrawnSettings,
 ): TrialConfig {
-  const { nodes = 3, nodeNames } = search;
-  const fixed = { ...search.fixed, ...defined({ faultline: version }) };
+  const { nodes = 3, nodeNames, fixed } = search;
   const { warmUpMs = defaultWarmUpMs } = fixed;
   const { recoveryTimeoutMs = load.recoveryTimeoutMs ?? allSettings.recoveryTimeoutMs.default } = fixed;
   const { calls, endMs } = callsOf(steps, warmUpMs, majorityWaitMs(recoveryTimeoutMs));

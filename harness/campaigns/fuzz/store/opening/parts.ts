@@ -1,6 +1,5 @@
 // What the opening of every campaign does: a few short scripts, each aimed at one class of bugs.
 
-import type { TestVersion } from '../../../../facts/additions.ts';
 import { stormFault } from '../../../../facts/storm-conditions.ts';
 import { awaitWriteCall } from '../../../../nemesis/await-write.ts';
 import { settings } from '../../../../plan/settings/settings.ts';
@@ -54,8 +53,6 @@ export interface Script {
   readonly settings?: Readonly<Record<string, string>>;
   /** These take the place of the test settings that the opening would choose. */
   readonly load?: DrawnSettings;
-  /** Its test has the additions of this version, whatever the adapter and the user's flags say. */
-  readonly version?: TestVersion;
   readonly concurrency?: number;
   readonly minRate?: number;
   readonly opTimeoutMs?: number;

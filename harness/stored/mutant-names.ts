@@ -1,5 +1,4 @@
-// Names of mutants in earlier versions, listed under the current mutant that breaks the same rule. Scripts and saved
-// trials still use them.
+// The names of mutants in earlier versions, each listed under today's mutant that breaks the same rule. Pure.
 
 const formerNames: Readonly<Record<string, readonly string[]>> = {
   'stale-read': ['read-joins-round', 'any-round-confirms'],
