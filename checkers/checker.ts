@@ -64,10 +64,6 @@ export type UnknownReason =
 export interface NamedViolation {
   /** Identifies the bug across runs, so it has no times, addresses or node names. */
   readonly name: string;
-  /** Its other names in earlier releases. */
-  readonly formerNames?: readonly string[];
-  /** The first of `formerNames`. Results of earlier releases have only this one. */
-  readonly formerName?: string;
   readonly sentence: string;
   /** When the history shows it, in nanoseconds. */
   readonly time?: number;
@@ -142,12 +138,11 @@ export interface DeadlineExcuse {
 
 export const gravity: Record<Validity, number> = { valid: 0, unknown: 1, invalid: 2 };
 
-/** Keeps the first violation of each name. Those that an earlier release told apart stay apart, because only one may be accepted. */
+/** Keeps the first violation of each name. */
 export function distinctViolations(violations: readonly NamedViolation[]): readonly NamedViolation[] {
   const byName = new Map<string, NamedViolation>();
   for (const violation of violations) {
-    const names = [violation.name, ...(violation.formerNames ?? [violation.formerName])].join('\n');
-    if (!byName.has(names)) byName.set(names, violation);
+    if (!byName.has(violation.name)) byName.set(violation.name, violation);
   }
   return [...byName.values()];
 }

@@ -189,8 +189,6 @@ export interface Counterexample {
   readonly mayBeLost?: boolean;
   /** An operation of the proof, by id, that returned normally after this HTTP error. The adapter may be at fault. */
   readonly ignoredStatus?: { readonly operation: number; readonly status: number };
-  /** @internal Its shape without the final reads, under which users may have accepted it. */
-  readonly formerShape?: ViolationShape;
   /** The observations in chronological order, one sentence each. */
   readonly observed: readonly string[];
   /** Why no order explains them, one clause each: the order that real time forces, and what contradicts it. */

@@ -14,7 +14,7 @@ import { simEnvironment } from '../../cluster/built-in/simulator/simulated-envir
 import { htmlReport } from '../../reports/html/html-report.ts';
 import type { Adapter } from '../api/adapter-actions.ts';
 import { defineAdapter } from '../api/define-adapter.ts';
-import { hasSignature, reproduces, signatureOf, violationsOf } from '../campaigns/runner/attempt.ts';
+import { reproduces, signatureOf, violationsOf } from '../campaigns/runner/attempt.ts';
 import { acceptanceOf } from '../campaigns/runner/expected-violations.ts';
 import { kindsOfRun } from '../campaigns/why/finding-of-run.ts';
 import { runTest } from '../controller/run-test.ts';
@@ -310,12 +310,11 @@ describe('custom workloads', () => {
     expect(await check(aware, true, true)).toMatchObject({ validity: 'invalid', summary: 'true' });
   });
 
-  it('have a finding for each kind of summary, which `custom` still names', () => {
+  it('have a finding for each kind of summary', () => {
     const found = ['lost 1, 22 on n1', 'lost 3 on n2', 'two owners'].flatMap((summary) =>
       violationsOf({ validity: 'invalid', summary }, 'custom'),
     );
     expect(new Set(found.map(signatureOf)).size).toBe(2);
-    expect(found.every((each) => hasSignature(each, 'custom'))).toBe(true);
   });
 });
 

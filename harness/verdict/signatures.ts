@@ -3,7 +3,6 @@
 import { actions, stepPrefixes } from '../../checkers/actions/steps.ts';
 import type { WatchEvidence } from '../../checkers/counterexample.ts';
 import { stableLine } from '../core/crash-logs/crash-site.ts';
-import { matchingSignatures } from '../core/released/bundle-signatures.ts';
 import { assertionPrefix } from '../facts/assertions.ts';
 
 export const raftCheck = 'raft-rules';
@@ -49,7 +48,7 @@ export function signatureIn(check: string, name: string): string {
 
 /** `known` has signatures and kinds. */
 export function isKnownViolation(known: readonly string[], check: string, name: string): boolean {
-  return known.includes(check) || known.flatMap(matchingSignatures).includes(signatureIn(check, name));
+  return known.includes(check) || known.includes(signatureIn(check, name));
 }
 
 export function namesWrongResult(signatureOrKind: string): boolean {

@@ -19,10 +19,7 @@ export function withEarliestFirst<State>(
   if (worst === undefined || worst.validIf !== undefined) return [...ranked];
   const endOf = ({ culprit }: Counterexample): number => history.partner(culprit);
   const isAlike = (other: Counterexample): boolean =>
-    other.shape === worst.shape &&
-    other.formerShape === worst.formerShape &&
-    other.validIf === undefined &&
-    isLostDelete(other) === isLostDelete(worst);
+    other.shape === worst.shape && other.validIf === undefined && isLostDelete(other) === isLostDelete(worst);
   let earliest = ranked.filter(isAlike).reduce((a, b) => (endOf(b) < endOf(a) ? b : a));
   for (const proof of proofs.slice(0, MAX_TRIED_PROOFS)) {
     const { completedAt } = proof.shrunk.culprit;

@@ -20,7 +20,7 @@ import {
   neverPut,
   timeAt,
 } from './explanation.ts';
-import { fateOf, needsOf, possibleSources, seemedLost } from './write-fate.ts';
+import { fateOf, needsOf, possibleSources } from './write-fate.ts';
 
 /** Undefined for a model without moves, and for violations that need more than two operations and match no pattern. */
 export function explainMoves<State>(input: ExplanationInput<State>): Explanation | undefined {
@@ -126,7 +126,6 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   const isSeenLater = input.all.some((one) => isBefore(culprit, one) && needsOf(input, one) === stored);
   const caveat =
     mayBeLost && !isSeenMeanwhile && !isSeenLater ? ', which may be lost: no later read returned it' : '';
-  const former = seemedLost(input, newer) && { formerShape: 'lost-write' as const };
   return {
     shape,
     title: 'stale read',
@@ -134,7 +133,6 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
     because,
     context,
     mayBeLost,
-    ...former,
   };
 }
 

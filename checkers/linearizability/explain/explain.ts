@@ -237,7 +237,6 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
     title,
     happened,
     ...(mayBeLost === true && { mayBeLost }),
-    ...(explanation.formerShape && { formerShape: explanation.formerShape }),
     observed: [...observed, ...shown.map((operation) => observation(history, operation))],
     because: [...forcedOrder(history, operations), ...because],
     operations,

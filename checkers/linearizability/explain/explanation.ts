@@ -39,7 +39,6 @@ export interface Explanation {
   /** Operations that the text does not name, but on which the title depends. */
   readonly context?: readonly Operation[];
   readonly mayBeLost?: boolean;
-  readonly formerShape?: ViolationShape;
 }
 
 /** The node if it is known, otherwise the process. */

@@ -76,16 +76,6 @@ function settledIndexOf(history: History, finalIndex: number): number {
   return finalIndex;
 }
 
-/** Whether the write looks lost from its own key, with or without a run's final reads. False for any other history. */
-export function seemedLost<State>(input: ExplanationInput<State>, newer: Operation): boolean {
-  const finalIndex = finalIndexOf(input);
-  if (finalIndex === Infinity) return false;
-  if (fateOnKey(input, newer).isLost === true) return true;
-  if (input.shrunk.culprit.invokedAt > finalIndex) return false;
-  const all = input.all.filter(({ invokedAt }) => invokedAt < finalIndex);
-  return fateOnKey({ ...input, all }, newer).isLost === true;
-}
-
 function fateOnKey<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
   const misses = missesOf(input, newer);
   const fate = fateGiven(input, newer, misses);

@@ -48,8 +48,6 @@ const exampleShape = v.object({
 /** All violations with one signature. */
 const findingShape = v.object({
   signature: v.string(),
-  /** If it is accepted: its names in earlier releases, one of which the entry may use. */
-  formerSignatures: optional(v.array(v.string())),
   /** Such as `stale-read` or `crashes`. */
   kind: optional(v.string()),
   /** The `httpStatus` of its violation, if it had one in every trial. */

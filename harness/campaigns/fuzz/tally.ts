@@ -219,14 +219,10 @@ export class Tally {
       ),
       ...newSettings(before, line).map((setting) => ({ setting, trials: 1, example })),
     ];
-    const formerSignatures = [
-      ...new Set([before, violation].flatMap((each) => each?.formerSignatures ?? [])),
-    ];
     // The shards of a merged campaign arrive one after the other.
     const isFirst = before === undefined || (line.atMs ?? Infinity) < (before.firstMs ?? 0);
     this.#findings.set(keyOf(violation), {
       signature,
-      ...(accepted !== undefined && formerSignatures.length > 0 && { formerSignatures }),
       trials: (before?.trials ?? 0) + 1,
       commonFaults: before?.commonFaults?.filter((fault) => applied.includes(fault)) ?? applied,
       faults: {

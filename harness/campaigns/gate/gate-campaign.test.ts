@@ -70,11 +70,11 @@ describe('the configuration', () => {
     );
   });
 
-  it('counts the trials that an entry accepted under a former signature', () => {
-    const entry = { signature: 'crash: old', reason: 'ticket 1', until: today };
-    const names = { signature: 'crash: new', formerSignatures: ['crash: old'] };
-    const violations = [{ ...names, sentence: '', accepted: acceptanceNote(entry) }];
-    const campaign = campaignOf([invalidTrial(1, names.signature, { violations })]);
+  it('counts the trials that an entry accepted by their signature', () => {
+    const entry = { signature: 'crash: torn page', reason: 'ticket 1', until: today };
+    const { signature } = entry;
+    const violations = [{ signature, sentence: '', accepted: acceptanceNote(entry) }];
+    const campaign = campaignOf([invalidTrial(1, signature, { violations })]);
     expect(trialsAcceptedBy(entry, campaign)).toBe(1);
     expect(trialsAcceptedBy({ ...entry, signature: 'crash: other' }, campaign)).toBe(0);
   });

@@ -155,7 +155,7 @@ function trialCountText(
     const named = entries.filter((each) =>
       accepts(each, { ...finding, shape: finding.kind ?? finding.signature }),
     );
-    // A finding may lack the kind or the former signature by which it was accepted.
+    // A finding may lack the kind by which it was accepted.
     return named.length > 0
       ? named
       : entries.filter((each) => finding.accepted?.includes(acceptanceNote(each)));

@@ -6,7 +6,6 @@ import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { conclusions } from '../../core/exit-codes.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { matchingSignatures } from '../../core/released/bundle-signatures.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import {
   counterexampleName,
@@ -15,7 +14,6 @@ import {
   signatureIn,
 } from '../../verdict/signatures.ts';
 import { verdictSentence } from '../../verdict/verdict-sentence.ts';
-import { withFormerLossSignatures } from '../released/lost-transactions.ts';
 import { checklistShape, excusedShape, extentShape } from './checklist-shape.ts';
 import { failedNodeLog, nodeLogShape } from './failed-node-log.ts';
 
@@ -27,10 +25,6 @@ export const violationShape = v.object({
   shape: optional(v.string()),
   /** Present if it says more than `shape`; see {@link signatureOf}. */
   signature: optional(v.string()),
-  /** Its other signatures in earlier releases. */
-  formerSignatures: optional(v.pipe(v.array(v.string()), v.readonly())),
-  /** The first of `formerSignatures`. It may be present without them. */
-  formerSignature: optional(v.string()),
   /** For a watch: what it missed, or should not have delivered. */
   event: optional(
     v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: optional(v.string()) }),
@@ -79,14 +73,13 @@ export const attemptShape = v.object({
 export type RunOutcome = Readonly<v.InferOutput<typeof outcomeShape>>;
 export type Attempt = Readonly<v.InferOutput<typeof attemptShape>>;
 export type Violation = Readonly<v.InferOutput<typeof violationShape>>;
-export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'formerSignature' | 'formerSignatures'>;
+export type ViolationName = Pick<Violation, 'shape' | 'signature'>;
 
 interface CheckedPart {
   readonly validity?: Validity;
   readonly summary?: string;
   readonly violations?: readonly NamedViolation[];
   readonly counterexamples?: readonly (Violation & {
-    readonly formerShape?: string;
     readonly ignoredStatus?: { readonly status: number };
     readonly evidence?: {
       readonly kind?: string;
@@ -130,15 +123,8 @@ export function signatureOf({ signature, shape = 'other' }: ViolationName): stri
   return signature ?? shape;
 }
 
-/** Whether a stored signature, from any release, names this violation. */
 export function hasSignature(violation: ViolationName, signature: string): boolean {
-  return matchingSignatures(signature).some((each) => allSignatures(violation).includes(each));
-}
-
-function allSignatures(violation: ViolationName): readonly string[] {
-  const { formerSignature, formerSignatures = formerSignature === undefined ? [] : [formerSignature] } =
-    violation;
-  return [signatureOf(violation), ...formerSignatures];
+  return signatureOf(violation) === signature;
 }
 
 export function isWrongResult({ shape = 'other' }: ViolationName): boolean {
@@ -170,31 +156,24 @@ export function violationsOf(
   name = 'other',
 ): readonly Violation[] {
   const found = [
-    ...withFormerLossSignatures(
-      counterexamples.map(({ key, shape, formerShape, sentence, evidence, ignoredStatus }) => {
-        const { shape: kind, signature } = counterexampleName({ shape, evidence });
-        const event = evidence?.watch && wrongEvent(evidence.watch);
-        const formerSignatures = formerShape === undefined ? undefined : [formerShape];
-        const httpStatus = ignoredStatus?.status;
-        return { ...defined({ key, shape: kind, signature, formerSignatures, event, httpStatus }), sentence };
-      }),
-    ),
+    ...counterexamples.map(({ key, shape, sentence, evidence, ignoredStatus }) => {
+      const { shape: kind, signature } = counterexampleName({ shape, evidence });
+      const event = evidence?.watch && wrongEvent(evidence.watch);
+      const httpStatus = ignoredStatus?.status;
+      return { ...defined({ key, shape: kind, signature, event, httpStatus }), sentence };
+    }),
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),
   ];
   if (found.length > 0 || validity !== 'invalid') return found;
   if (violations.length === 0)
-    return [{ shape: name, ...(name === 'custom' && customName(summary)), sentence: summary }];
+    return [
+      { shape: name, ...(name === 'custom' && { signature: customSignature(summary) }), sentence: summary },
+    ];
   return violations.map((each) => ({
     shape: name,
     signature: signatureIn(name, each.name),
-    ...(each.formerName !== undefined && { formerSignature: signatureIn(name, each.formerName) }),
-    ...defined({ formerSignatures: each.formerNames?.map((former) => signatureIn(name, former)) }),
     sentence: each.sentence,
   }));
-}
-
-function customName(summary: string): ViolationName {
-  return { signature: customSignature(summary), formerSignature: 'custom' };
 }
 
 function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {
@@ -202,11 +181,11 @@ function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {
   return row && { type: row.type, ...defined({ revision: row.revision }) };
 }
 
-/** The first violation of each signature, and of each former one. */
+/** The first violation of each signature. */
 export function onePerSignature(
   violations: readonly Violation[],
 ): readonly (Omit<Violation, 'key'> & { readonly signature: string })[] {
-  const groups = groupBy(violations, (each) => allSignatures(each).join('\n'));
+  const groups = groupBy(violations, signatureOf);
   return [...groups.values()]
     .flatMap((group) => group.slice(0, 1))
     .map((first) => {

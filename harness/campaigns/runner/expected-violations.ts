@@ -45,8 +45,8 @@ export interface Selectable {
 }
 
 /**
- * The kinds that an entry without `kind` accepts, for compatibility with older configurations. Anything worse, such as data
- * loss, must be named.
+ * The kinds that an entry without `kind` and `signature` accepts. It was written for one known bug, so anything worse, such as
+ * data loss, must be named.
  */
 const oldValues: readonly string[] = ['stale-read', 'reads-backwards'];
 

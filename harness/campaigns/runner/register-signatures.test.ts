@@ -1,8 +1,5 @@
 import { expect, it } from 'vitest';
 import { crashSite, describeCrash } from '../../core/crash-logs/crash-site.ts';
-import { formerCrashSites } from '../../core/released/former-crash-names.ts';
-import { isKnownViolation } from '../../verdict/signatures.ts';
-import { hasSignature } from './attempt.ts';
 
 const crash = (message: string, ...frames: readonly string[]) => ({
   code: 1,
@@ -28,18 +25,4 @@ it("leaves out the hash of a recorded frame, but not the name of a user's file",
   const siteIn = (file: string) => crashSite(crash('TypeError: corrupt', `parse (file:///app/${file}:12:9)`));
   expect(siteIn('dist/bundle/check-BUIckKDi.js')).toBe('TypeError in parse (bundle)');
   expect(siteIn('dist/check-database.js')).toBe('TypeError in parse (check-database.js:12)');
-});
-
-it.each([
-  ['TypeError in parse (check-BUIckKDi.js:37085)', true],
-  ['TypeError in parse$1 (host-process.js:2170)', true],
-  ['fatal: TypeError: corrupt', true],
-  ['RangeError in parse (check-BUIckKDi.js:37085)', false],
-  ['TypeError in load (check-BUIckKDi.js:37085)', false],
-  ['TypeError in parse (log.js:12)', false],
-])('the released signature %s matches: %s', (name, matches) => {
-  const sites = formerCrashSites(corrupt);
-  const formerSignatures = sites.map((site) => `crash: ${site}`);
-  expect(hasSignature({ formerSignatures }, `crash: ${name}`)).toBe(matches);
-  expect(sites.some((site) => isKnownViolation([`crash: ${name}`], 'crashes', site))).toBe(matches);
 });

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { crashSite, describeCrash } from '../../core/crash-logs/crash-site.ts';
 import { crashExcerpt } from '../../core/crash-logs/process-log.ts';
-import { formerCrashSites } from '../../core/released/former-crash-names.ts';
 import { loggedStack } from './logged-stack.ts';
 
 /** Real output of programs that log an unrelated error before they crash. */
@@ -47,18 +46,8 @@ it.each(['node-logged', 'python-atexit', 'java-thread'])(
   },
 );
 
-it.each([
-  ['node-type', 'Error: FATAL: nN is unreachable'],
-  ['python-atexit', 'CRITICAL: nN is unreachable'],
-])('keeps the signature that %s had in 0.2.0', (name, former) => {
-  expect(formerCrashSites(exit(recorded(name)))).toContain(former);
-});
-
-it('finds an error above a long list of its properties, and keeps its former signature', () => {
+it('finds an error above a long list of its properties', () => {
   const log = recorded('node-assert').replace('  actual: 3,\n', '            a: 3,\n'.repeat(900));
   expect(crashSite(exit(log))).toMatch(/^AssertionError/);
   expect(ownFrame(log)).toBe('Object.commit store.mjs:10');
-  expect(formerCrashSites(exit(log))).toContain(
-    crashSite({ ...exit(log), lastWords: log.trimEnd().slice(-2_000) }),
-  );
 });

@@ -5,7 +5,6 @@ import { crashSite, exceptionOf } from '../../core/crash-logs/crash-site.ts';
 import { fatalErrorOf, hasGivenUp, isPlainStop } from '../../core/crash-logs/exit-kind.ts';
 import { registerFrame } from '../../core/crash-logs/register-frames.ts';
 import type { Node, NodeName, UnexpectedExit } from '../../core/environment.ts';
-import { formerCrashSites } from '../../core/released/former-crash-names.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../../core/time/clock.ts';
 import { realTime } from '../../core/time/run-time.ts';
@@ -267,8 +266,6 @@ export class ExitWatch {
     const { continueAfter: known } = this.#plan;
     if (known === undefined) return false;
     const nodes = nodesOf(this.#state.history(), { exits: this.#state.crashes });
-    return [crashSite(exit, nodes), ...formerCrashSites(exit, nodes)].some((site) =>
-      isKnownViolation(known, 'crashes', site),
-    );
+    return isKnownViolation(known, 'crashes', crashSite(exit, nodes));
   }
 }

@@ -1,4 +1,4 @@
-// The logs of the table in testdata/released-names.json. Changing one invalidates its rows.
+// Logs of crashes in many languages, in the forms that decide a signature.
 
 import { readdirSync, readFileSync } from 'node:fs';
 

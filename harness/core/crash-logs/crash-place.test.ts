@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { formerCrashSites } from '../released/former-crash-names.ts';
 import { crashSite } from './crash-site.ts';
 
 const exit = (lastWords: string, code = 1) => ({ code, signal: null, lastWords });
@@ -13,15 +12,12 @@ const torn = (message: string, line = 12) =>
     'main (/app/main.js:3:1)',
   );
 
-it('one place is one crash, whatever its messages, and each message still names it', () => {
+it('one place is one crash, whatever its messages', () => {
   const crashes = ['Unexpected end of JSON input', 'Unterminated string in JSON at position 512'].map(
     (text) => torn(text),
   );
   expect(new Set(crashes.map((each) => crashSite(each)))).toEqual(
     new Set(['SyntaxError in Log.load (log.js:12)']),
-  );
-  expect(formerCrashSites(torn('Unexpected end of JSON input'))).toContain(
-    'SyntaxError: Unexpected end of JSON input',
   );
   expect(crashSite(torn('Unexpected end of JSON input', 30))).toBe('SyntaxError in Log.load (log.js:30)');
 });

@@ -4,7 +4,7 @@ import type { UnexpectedExit } from '../environment.ts';
 import { crashPlace, registerPlace } from './crash-place.ts';
 import { exceptionReason, findCrashReport } from './crash-report.ts';
 import { type FatalException, findFatalException } from './fatal-exception.ts';
-import { type ExceptionFinder, errorLine, excerptParts, significantLines } from './process-log.ts';
+import { errorLine, excerptParts, significantLines } from './process-log.ts';
 import { registerFrame } from './register-frames.ts';
 
 type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords'>;
@@ -35,25 +35,18 @@ export function crashSite(exit: Exit, nodes: readonly string[] = []): string {
   return place ?? (stableLine(reason, nodes) || describeStatus(exit));
 }
 
-export function describeStatus({ code, signal }: Exit): string {
+function describeStatus({ code, signal }: Exit): string {
   return signal ?? `exit code ${code}`;
 }
 
 const logPrefix =
   /^(?:\d+:[A-Z] \d+ \w+ \d{4} [\d:.]+ [#*.-] |\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z| ?[+-][\d:]{4,5}| UTC)?\]? +|[IWEF]\d{4} [\d:.]+ +\d+ )/;
 
-/** Patterns for the lines that report a fatal error, and for those that report no error. */
-export interface LogLevels {
-  readonly fatal: RegExp;
-  readonly routine: RegExp;
-}
-
-export const logLevels: LogLevels = {
-  fatal:
-    /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)|\[(?:fatal|crit(?:ical)?|emerg)\]|\b[Uu]nrecoverable\b|\b[Aa]borting\b/,
-  routine:
-    /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|(?:\[|level=|"level":")(?:info|debug|trace|notice)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/,
-};
+const fatalLine =
+  /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)|\[(?:fatal|crit(?:ical)?|emerg)\]|\b[Uu]nrecoverable\b|\b[Aa]borting\b/;
+/** A line that reports no error. */
+const routineLine =
+  /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|(?:\[|level=|"level":")(?:info|debug|trace|notice)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/;
 
 /** Shells report a signal as 128 plus its number. */
 function isSignal({ code, signal }: Exit): boolean {
@@ -61,11 +54,8 @@ function isSignal({ code, signal }: Exit): boolean {
 }
 
 /** The exception that ended the process, if its log has one. */
-export function exceptionOf(
-  exit: Exit,
-  findException: ExceptionFinder = findFatalException,
-): FatalException | undefined {
-  return isSignal(exit) ? undefined : findException(excerptParts(exit.lastWords).lines);
+export function exceptionOf(exit: Exit): FatalException | undefined {
+  return isSignal(exit) ? undefined : findFatalException(excerptParts(exit.lastWords).lines);
 }
 
 interface Quote {
@@ -73,34 +63,29 @@ interface Quote {
   readonly lastLine?: string;
 }
 
-export function explain(exit: Exit, findException: ExceptionFinder = findFatalException): Quote {
-  const exception = exceptionOf(exit, findException);
-  if (exception === undefined) return explainByLines(exit, logLevels, findException);
+function explain(exit: Exit): Quote {
+  const exception = exceptionOf(exit);
+  if (exception === undefined) return explainByLines(exit);
   return { reason: withoutPrefix(exceptionReason(exception, excerptParts(exit.lastWords).lines)) };
 }
 
-export function explainByLines(
-  exit: Exit,
-  { fatal, routine }: LogLevels,
-  findException: ExceptionFinder,
-): Quote {
+function explainByLines(exit: Exit): Quote {
   const lastWords = excerptParts(exit.lastWords).end;
   const report = findCrashReport(lastWords.split(/\r?\n/));
   if (report !== undefined) return { reason: withoutPrefix(report.reason) };
   const lines = significantLines(lastWords).filter((line) => !/^\s/.test(line));
   const last = lines.at(-1);
   if (last === undefined) return {};
-  const fatalAt = lines.findLastIndex((line) => fatal.test(line));
-  if (fatalAt !== -1)
-    return { reason: withoutPrefix(errorLine(lines.slice(fatalAt).join('\n'), findException)) };
+  const fatalAt = lines.findLastIndex((line) => fatalLine.test(line));
+  if (fatalAt !== -1) return { reason: withoutPrefix(errorLine(lines.slice(fatalAt).join('\n'))) };
   // A signal strikes without warning, so earlier errors are unrelated.
   if (isSignal(exit)) return { lastLine: withoutPrefix(last) };
-  const recent = lines.filter((line) => !routine.test(line)).slice(-3);
+  const recent = lines.filter((line) => !routineLine.test(line)).slice(-3);
   const latest = recent.at(-1);
   if (latest === undefined) return { lastLine: withoutPrefix(last) };
   // A line without a timestamp may continue the message before it.
   return {
-    reason: withoutPrefix(logPrefix.test(latest) ? latest : errorLine(recent.join('\n'), findException)),
+    reason: withoutPrefix(logPrefix.test(latest) ? latest : errorLine(recent.join('\n'))),
   };
 }
 

@@ -34,17 +34,14 @@ const continuation = /^(?:\s|$|[}\]]|Caused by: |Emitted 'error' event)/;
 const exceptionName = /^(?:Exception in thread |[\w.$]*(?:Error|Exception)\b)/;
 
 /** Servers also log the exceptions that they survive, so one counts only if nothing but a shutdown follows it. */
-export function findFatalException(
-  lines: readonly string[],
-  { readsGroups = true }: { readonly readsGroups?: boolean } = {},
-): FatalException | undefined {
+export function findFatalException(lines: readonly string[]): FatalException | undefined {
   const trailer = lines.findLastIndex((line) => nodeTrailer.test(line));
   if (trailer !== -1 && lines.length - trailer <= maxLauncherLines)
     return uncaughtInNode(lines.slice(0, trailer));
   const traceback = lines.findLastIndex((line) => tracebackStart.test(line));
   const lastFrame = lines.findLastIndex((line) => frameLine.test(line));
   const group = lines.findLastIndex((line) => groupStart.test(line));
-  if (readsGroups && group > Math.max(traceback, lastFrame)) return pythonGroup(lines, group);
+  if (group > Math.max(traceback, lastFrame)) return pythonGroup(lines, group);
   if (traceback > lastFrame) return pythonException(lines, traceback);
   if (lastFrame === -1 || !isShutdown(lines.slice(lastFrame))) return undefined;
   return exceptionAt(lines, headerAbove(lines, lastFrame));

@@ -1,9 +1,8 @@
 // Reads a process's log: the head, the tail, and the line that explains why it exited.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { releasedExcerpt, releasedExcerptMark } from '../released/crash-excerpt.ts';
-import { findCrashReport } from './crash-report.ts';
-import { type FatalException, findFatalException, isGroupOutline } from './fatal-exception.ts';
+import { findCrashReport, maxReportGap } from './crash-report.ts';
+import { findFatalException, isGroupOutline } from './fatal-exception.ts';
 
 const startBytes = 64 * 1024;
 const tailBytes = 2_000;
@@ -36,13 +35,13 @@ const linesAboveOutline = 8;
 
 /**
  * The end of a log, after the top of a long crash report. If that lacks a part of the fatal exception, the exception comes before it.
- * It always ends with the excerpt that releases took, because their signatures depend on it.
+ * A crash's signature comes from this excerpt.
  */
 export function crashExcerpt(log: string): string {
-  const released = releasedExcerpt(log);
+  const end = reportAndTail(log);
   const lines = log.trimEnd().split(/\r?\n/);
   const start = findFatalException(lines)?.start;
-  if (start === undefined || lines.slice(start).join('\r\n').length <= tailBytes) return released;
+  if (start === undefined || lines.slice(start).join('\r\n').length <= tailBytes) return end;
   const exception = lines
     .slice(Math.max(0, start - linesAboveException))
     .filter(
@@ -53,9 +52,17 @@ export function crashExcerpt(log: string): string {
     )
     .map((line) => line.slice(0, 500))
     .join('\n');
-  return released.split(partSeparator)[0] === exception
-    ? released
-    : exception + releasedExcerptMark + released;
+  return `${exception}\n⋮\n${end}`;
+}
+
+/** A long crash report has its reason at the top, so that is kept too. */
+function reportAndTail(log: string): string {
+  const lines = log.trimEnd().split('\n');
+  const tail = log.trimEnd().slice(-tailBytes);
+  const first = findCrashReport(lines)?.start;
+  if (first === undefined || lines.slice(first).join('\n').length <= tail.length) return tail;
+  const head = lines.slice(first, first + 2 * maxReportGap).map((line) => line.slice(0, 300));
+  return [...head, '…', tail].join('\n');
 }
 
 /** The lines of a {@link crashExcerpt} in which to look for the exception, and the end of the log. */
@@ -105,13 +112,11 @@ const errorPatterns = [
   /\b(?:error|cannot|can't|can not|could not|couldn't|unable to|failed|failure|denied|refused|no such|not found|not permitted|not allowed|invalid|unknown|unrecogni[sz]ed|unexpected|illegal|missing|required|usage)\b/i,
 ];
 
-export type ExceptionFinder = (lines: readonly string[]) => FatalException | undefined;
-
 /** The reason in a crash report or a fatal exception, else the first line that reports an error, else the last line with text. */
-export function errorLine(log: string, findException: ExceptionFinder = findFatalException): string {
+export function errorLine(log: string): string {
   const report = findCrashReport(log.split('\n'));
   if (report !== undefined) return report.reason;
-  const exception = findException(excerptParts(log).lines);
+  const exception = findFatalException(excerptParts(log).lines);
   if (exception !== undefined && exception.runtime !== 'java') return exception.message;
   const { lines, first } = findError(log);
   const line = (lines[first] ?? '').trim();

@@ -5,7 +5,7 @@ import type { FatalException, LoggedFrame } from './fatal-exception.ts';
 export const registerDirectory = 'cluster/built-in/';
 
 /** The files that the register is bundled into. Their names and lines change with any edit. */
-export const bundleName = /(?:(?:check|test)-[\w-]{8}|host-process|run-mutant|run-primary-backup)\.js/;
+const bundleName = /(?:(?:check|test)-[\w-]{8}|host-process|run-mutant|run-primary-backup)\.js/;
 
 const bundlePath = new RegExp(`/dist/(?:bundle|(?:programs/)?shared)/${bundleName.source}$`);
 const sourcePath = new RegExp(String.raw`(?<=^|/)${registerDirectory}.+\.ts$`);

@@ -9,7 +9,6 @@ import { describeExit } from '../../core/crash-logs/describe-exit.ts';
 import { defined } from '../../core/defined.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { kindOfError } from '../../core/error-kind.ts';
-import { formerCrashNames } from '../../core/released/former-crash-names.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
 import { excuseExit } from '../excuses/excuses.ts';
@@ -62,7 +61,6 @@ function crashResult(
   const violations = distinctViolations(
     exits.map((exit) => ({
       name: crashSite(exit, nodes),
-      ...formerCrashNames(exit, nodes),
       sentence: withPowerDamage(
         `${exit.child === undefined ? '' : 'a child process of '}${exit.node} ${describeCrash(exit)}`,
         history,

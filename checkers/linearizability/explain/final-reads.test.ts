@@ -1,5 +1,4 @@
-// Users have accepted violations under the shape that they had before a run's final reads were taken into account. A loss has no
-// former shape, since accepting stale reads must not accept it.
+// A run's final reads decide whether a write that earlier reads missed is lost.
 
 import { expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
@@ -12,11 +11,11 @@ const reads = (value: number, count: number) =>
   Array.from({ length: count }, (_, i) => read(1 + (i % 3), value)).flat();
 
 it.each([
-  [1, 1, { shape: 'lost-write', formerShape: undefined }],
-  [6, 2, { shape: 'stale-read', formerShape: 'lost-write' }],
-  [6, 1, { shape: 'lost-write', formerShape: undefined }],
-  [1, 2, { shape: 'stale-read', formerShape: undefined }],
-])('%i reads that miss the write of 2, and final reads of %i, are %j', async (misses, final, expected) => {
+  [1, 1, 'lost-write'],
+  [6, 2, 'stale-read'],
+  [6, 1, 'lost-write'],
+  [1, 2, 'stale-read'],
+])('%i reads that miss the write of 2, and final reads of %i, are a %s', async (misses, final, expected) => {
   const writes = [...done(0, 'write', 1), ...done(0, 'write', 2)];
   const history = scripted(
     ...phase('main'),
@@ -29,5 +28,5 @@ it.each([
     history,
     budget({}),
   );
-  expect({ shape: first?.shape, formerShape: first?.formerShape }).toEqual(expected);
+  expect(first?.shape).toBe(expected);
 });
