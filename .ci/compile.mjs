@@ -13,8 +13,8 @@ export const commandSource = 'harness/cli/main.ts';
 /** Only the built-in register has source maps, which locate its crashes. Maps of everything would slow the build and swell the package. */
 export const mappedDirectory = 'cluster/built-in/';
 
-/** Paths that the manual of a released version gave, and the modules that they stand for. */
-export const releasedPaths = { 'cluster/server/main.js': '../../programs/cluster/built-in/server/main.js' };
+/** Short paths that the manual gives for starting a program, and the modules that they stand for. */
+export const documentedPaths = { 'cluster/server/main.js': '../../programs/cluster/built-in/server/main.js' };
 
 const filesIn = (base, directory) =>
   existsSync(join(base, directory))
@@ -39,7 +39,7 @@ const sources = [...new Set([...modules, ...benchmarksWithFixtures()])];
 
 /** Compiles the modules that changed, and removes those without a source. `dist` is never emptied, because a run may be using it. */
 export function compileModules(hasChanged) {
-  const outputs = new Set(Object.keys(releasedPaths));
+  const outputs = new Set(Object.keys(documentedPaths));
   for (const source of sources) {
     const output = source.replace(/ts$/, 'js');
     outputs.add(output);
@@ -48,7 +48,7 @@ export function compileModules(hasChanged) {
     if (map) writeFile(join(dist, `${output}.map`), mapText([source], map.mappings));
     writeFile(join(dist, output), code);
   }
-  for (const [path, module] of Object.entries(releasedPaths))
+  for (const [path, module] of Object.entries(documentedPaths))
     writeFile(join(dist, path), `import '${module}';\n`);
   for (const file of sourceDirectories.flatMap((directory) => filesIn(dist, directory))) {
     const module = file.replace(/\.(?:d\.ts|js\.map)$/, '.js');

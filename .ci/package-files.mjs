@@ -4,7 +4,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { systems } from '../dist/cluster/systems/registry.js';
-import { releasedPaths } from './compile.mjs';
+import { documentedPaths } from './compile.mjs';
 import { dist, importPattern, manifest, relativeImports, root } from './project.mjs';
 
 const paths = /["']([\w./-]+)\.[jt]s["']/g;
@@ -17,7 +17,7 @@ export function writePackageFilter(chunks) {
   const adapters = systems.flatMap(({ file }) => (file ? [join(dist, file.replace(/ts$/, 'js'))] : []));
   const modules = closure([
     join(root, manifest.bin.faultline),
-    ...Object.keys(releasedPaths).map((path) => join(dist, path)),
+    ...Object.keys(documentedPaths).map((path) => join(dist, path)),
     ...adapters,
     ...[...bundled].flatMap(loadedByPath),
   ]);

@@ -6,7 +6,6 @@ import { modelGuard, stuckModelText } from '../custom-model/model-guard.ts';
 import type { History } from '../history/history.ts';
 import { areExplained, withoutUnnamedStaleReads, withUnsearchedRest } from '../known-violations.ts';
 import type { Model } from '../model.ts';
-import { currentName } from '../released/algorithm-names.ts';
 import { algorithmNames } from './check-subhistory.ts';
 import { withoutNilReads } from './explain/nil-reads.ts';
 import { checkInThisThread, KeyQueue, type Verdict } from './key-queue.ts';
@@ -48,15 +47,14 @@ export async function check<State>(
   budget: Budget,
   options: CheckOptions = {},
 ): Promise<CheckResult> {
-  const { orders, known = [] } = options;
-  const algorithm = options.algorithm && currentName(options.algorithm);
+  const { algorithm, orders, known = [] } = options;
   const names = algorithmNames(model);
   if (algorithm !== undefined && !names.includes(algorithm)) {
     const summary = `there is no ${algorithm} algorithm for a ${model.name}; allowed: ${names.join(', ')}`;
     return { validity: 'unknown', summary, lacks: [{ of: 'algorithm' }] };
   }
   const started = performance.now();
-  const checked = await checkKeys(history, model, budget, { ...options, algorithm });
+  const checked = await checkKeys(history, model, budget, options);
   if ('refusal' in checked) return { validity: 'unknown', summary: checked.refusal };
   const { verdicts } = checked;
   for (const { subhistory, decision } of orders === undefined ? [] : verdicts) {

@@ -196,15 +196,6 @@ export const systems: readonly SystemEntry[] = [
     () => redis({ fsync: 'everysec' }),
     one,
   ),
-  {
-    ...variant(
-      'redis-multi',
-      'an older name for redis, used for transactions',
-      () => ({ ...redis(), name: 'redis-multi' }),
-      one,
-    ),
-    file: 'cluster/systems/redis/redis.ts',
-  },
   fromFile(
     'redis-sentinel',
     'Redis with asynchronous replication and Sentinel; loses acknowledged writes on failover',

@@ -74,7 +74,7 @@ async function cached(name: string, id: string | undefined): Promise<UnpackedIma
   if (text === undefined) return undefined;
   await markInUse(directoryOf(id));
   const config = JSON.parse(text) as ImageConfig;
-  // Earlier versions cached only a part of the configuration.
+  // An entry that lacks a part of the configuration counts as missing, so the image is unpacked again.
   return Object.hasOwn(config, 'healthTiming')
     ? { name, id, config, root: join(directoryOf(id), 'root') }
     : undefined;

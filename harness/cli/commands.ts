@@ -8,7 +8,7 @@ import { type ClientLanguage, clientProcesses } from '../templates/clients.ts';
 import { firstTests } from '../templates/objects.ts';
 import { checkSyntax, convertSyntax } from './arguments/check-arguments.ts';
 import { clusterSyntax } from './arguments/cluster-arguments.ts';
-import { fuzzSyntax, replaySyntax, shrinkSyntax } from './arguments/fuzz-arguments.ts';
+import { fuzzSyntax, replaySyntax } from './arguments/fuzz-arguments.ts';
 import { gateSyntax } from './arguments/gate-arguments.ts';
 import { injectSyntax } from './arguments/inject-arguments.ts';
 import * as results from './arguments/run-arguments.ts';
@@ -17,8 +17,6 @@ import { scorecardSyntax } from './arguments/scorecard-arguments.ts';
 interface Described<Positionals extends Flags = Flags, Options extends Flags = Flags>
   extends Syntax<Positionals, Options> {
   readonly about: string;
-  /** Accepted for older scripts, but not listed in the help. */
-  readonly isHidden?: boolean;
   /** Keyed by the section titles of the help. */
   readonly groups?: Readonly<Record<string, Flags>>;
 }
@@ -175,7 +173,6 @@ export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
   ],
   Simulation: [
     command(replaySyntax, async (args) => (await import('./replay-command.ts')).replayCommand(args)),
-    command(shrinkSyntax, async (args) => (await import('./shrink-command.ts')).shrinkCommand(args)),
     command(demoSyntax, async ({ name }) => (await import('./demo-command.ts')).demoCommand(name)),
   ],
   'Manual faults': [

@@ -41,7 +41,7 @@ export async function completions(
   const [current = '', ...earlier] = argv.toReversed();
   // For bash, `--env=sim` is three words.
   const before = earlier.find((word) => word !== '=') ?? '';
-  if (argv.length === 1) return commands.flatMap(({ name, isHidden }) => (isHidden === true ? [] : [name]));
+  if (argv.length === 1) return commands.map(({ name }) => name);
   const command = commands.find(({ name }) => name === argv[0]);
   if (command === undefined) return [];
   if (current.startsWith('-')) return flagNames(command.flags);

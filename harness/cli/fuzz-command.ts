@@ -34,7 +34,6 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   await requireSimulatorFor(defined({ system, image, nodes: mainNodes(asked), startTimeoutMs, environment }));
   const options = withDrawnSeed(asked, status.print);
   await using prepared = await prepareCampaign(options, loaded?.config.expectedViolations ?? []);
-  if (args.steer) status.print('--steer has no effect; remove it');
   const directory = await createSeriesDirectory(args.out, campaignKind, new Date());
   using interruption = onInterrupt(
     status.print,

@@ -75,6 +75,7 @@ describe('names from Jepsen and other tools', () => {
     ['run', 'test'],
     ['analyze', 'check'],
     ['test-all', 'gate'],
+    ['shrink', 'why'],
     ['test register --test-count 3', '--repeat'],
     ['test register --duration 5s', '--time-limit'],
     ['test register --nemesis clock-skew', 'clock'],
@@ -87,6 +88,12 @@ describe('names from Jepsen and other tools', () => {
     ['test --recovery-time 10', '--recovery-timeout'],
   ])('faultline %s suggests %s', async (line, meant) => {
     expect(await complaint(line.split(' '))).toContain(`did you mean '${meant}'?`);
+  });
+
+  it.each(['--minimize', '--shrink'])('faultline test %s suggests the command why', async (flag) => {
+    expect(await complaint(['test', 'register', flag])).toContain(
+      "did you mean the command 'faultline why'?",
+    );
   });
 
   it.each([

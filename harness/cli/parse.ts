@@ -2,6 +2,7 @@
 
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../core/exit-codes.ts';
+import { flagsForCommands } from '../core/foreign-words.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
 import { version } from '../core/version.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
@@ -35,10 +36,20 @@ export async function parse(typed: readonly string[], onOut?: (directory: string
   else if (command === undefined)
     throw new UsageError(`unknown command '${name}'; ${allowedInstead(name, commandNames)}`);
   else {
+    refuseCommandAsFlag(argv.slice(1, end === -1 ? undefined : end));
     const args = parseArgs(command, rest, (note) => process.stderr.write(`${note}\n`));
     const { out } = args as { readonly out?: unknown };
     if ('out' in command.flags && typeof out === 'string') onOut?.(out);
     return command.run(args as never, argv);
   }
   return exitCodes.valid;
+}
+
+/** Throws UsageError. */
+function refuseCommandAsFlag(argv: readonly string[]): void {
+  for (const [command, flags] of Object.entries(flagsForCommands)) {
+    const flag = flags.find((each) => argv.includes(each));
+    if (flag !== undefined)
+      throw new UsageError(`unknown flag '${flag}'; did you mean the command 'faultline ${command}'?`);
+  }
 }

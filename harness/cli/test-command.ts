@@ -72,7 +72,6 @@ export async function testCommand(
   await confirmFaults({ environment: provider, nodes, faults, isAgreed: args.yes });
   // "faultline why" starts it again.
   if (inside === undefined) rememberStart(['plan', identityOf(parseSavedConfig(summary.config))]);
-  if (args.shrink) return (await import('../campaigns/why/shrink-test.ts')).shrinkTest(args, planned);
   if (args.repeat !== undefined)
     return (await import('../campaigns/gate/repeat-test.ts')).repeatTest(args, planned);
   if (provider === linuxSimulator && inside === undefined)
@@ -170,11 +169,7 @@ async function dryRun({ plan, warnings, neverValid }: PlannedTest, { json }: Tes
 }
 
 /** Throws UsageError. */
-function refuseRepeating({ repeat, shrink, faults, keep }: TestArguments): void {
-  if (shrink && faults === undefined)
-    throw new UsageError('--shrink minimizes the faults of an earlier run; name it with --faults RUN');
-  if (keep && (shrink || repeat !== undefined))
-    throw new UsageError(
-      '--keep leaves one cluster running; it cannot be combined with --repeat or --shrink',
-    );
+function refuseRepeating({ repeat, keep }: TestArguments): void {
+  if (keep && repeat !== undefined)
+    throw new UsageError('--keep leaves one cluster running; it cannot be combined with --repeat');
 }

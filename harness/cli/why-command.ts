@@ -92,7 +92,7 @@ async function minimize(given: Arguments): Promise<WhyResult> {
       `--${unsupported}: ${path} is a trial of the built-in register, which is minimized to a trace; remove --${unsupported}`,
     );
   if (trial !== undefined)
-    return (await import('./shrink-command.ts')).shrinkTrial({ trial, 'time-budget': args['time-budget'] });
+    return (await import('../campaigns/why/shrink-trial.ts')).shrinkTrial(trial, timeoutMs);
   const run = await readInvalidRun(path, args.signature);
   const config = endingAtViolation(await trustedConfig(path, testOfRun(path, run.plan), args.system), run);
   const { plan } = await planConfig(config);

@@ -1,4 +1,4 @@
-// The commands, flags and values that users of Jepsen, Vitest, Jest, Playwright, k6 and `go test` type.
+// The commands, flags and values that users of Jepsen, Vitest, Jest, fast-check, Playwright, k6 and `go test` type.
 
 /** Each of Faultline's names, with what other tools call it. A word under several names gets the first that is allowed. */
 export const synonyms: Readonly<Record<string, readonly string[]>> = {
@@ -9,7 +9,7 @@ export const synonyms: Readonly<Record<string, readonly string[]>> = {
   list: ['ls'],
   merge: ['merge-reports'],
   open: ['show', 'show-report', 'view'],
-  why: ['minimize'],
+  why: ['minimize', 'shrink'],
   start: ['restart'],
 
   '--fail-fast': ['--bail', '--failfast', '--max-failures', '-x'],
@@ -34,6 +34,11 @@ export const synonyms: Readonly<Record<string, readonly string[]>> = {
   kill: ['crash'],
   kubernetes: ['k8s'],
   sim: ['simulator', 'simulation'],
+};
+
+/** The commands that do what other tools have a flag for. */
+export const flagsForCommands: Readonly<Record<string, readonly string[]>> = {
+  why: ['--minimize', '--shrink'],
 };
 
 /** Words of other tools that are spelled almost like an unrelated name of Faultline's. */

@@ -21,8 +21,6 @@ function rowsOf(text: string): string[] {
   return [...firstCells.matchAll(/`(?:[^`(]*\.)?([\w-]+)[`(]/g)].map(([, name = '']) => name);
 }
 
-/** Still accepted, but only the page on compatibility has them. */
-const olderNames = ['leastAvailability', 'longestRecoveryMs', 'redis-multi'];
 const adapter = 'harness/api/adapter.ts';
 
 it.each([
@@ -38,13 +36,13 @@ it.each([
 ])('%s has a row for each field of %s', (page, type, file) => {
   const fields = fieldsOf(file, type);
   expect(fields).not.toEqual([]);
-  expect(fields.filter((field) => ![...rowsOf(read(page)), ...olderNames].includes(field))).toEqual([]);
+  expect(fields.filter((field) => !rowsOf(read(page)).includes(field))).toEqual([]);
 });
 
 it('the list of systems has one row for each system', () => {
   const rows = rowsOf(readSection('docs/reference/systems.md#expected-results').text).filter(
     (name) => name !== '--system',
   );
-  const names = systems.map(({ name }) => name).filter((name) => !olderNames.includes(name));
+  const names = systems.map(({ name }) => name);
   expect(rows.toSorted()).toEqual(names.toSorted());
 });

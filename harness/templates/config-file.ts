@@ -65,9 +65,7 @@ export function storeOfConfig(text: string): GatedStore | undefined {
     bundled: system && workload ? { workload, nodes: Number(nodes) } : undefined,
     isFallback: code.includes('fallback: true'),
   };
-  // Versions up to 0.8.0 wrote no sizes.
-  const written = [configFile(store), configFile(store).replace(sizesMember, '')];
-  return written.map(withoutComments).includes(code) ? store : undefined;
+  return withoutComments(configFile(store)) === code ? store : undefined;
 }
 
 /** Also drops empty lines. */

@@ -1,6 +1,6 @@
 // Measures how many fuzz trials of a store the simulator runs per minute of CPU time, here or in another built checkout.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { systemOfConfig } from '../../plan/system-image.ts';
 
-/** A typical trial. It names every timing, because the defaults differ between versions. */
+/** A typical trial. It names every timing, so that two checkouts with different defaults run the same trial. */
 const trial = {
   environment: 'sim',
   nemesis: ['partition'],
@@ -28,13 +28,8 @@ export async function trialsPerCpuMinute(dist: string, system: string, trials: n
   const { simulateStore } = await load<typeof import('../../campaigns/simulation/simulate-store.ts')>(
     'campaigns/simulation/simulate-store',
   );
-  // Builds up to 0.9.0 have the simulator among the environments.
-  const warmPath = ['simulator/warm-simulators', 'environments/simulator/warm-simulators'].find((path) =>
-    existsSync(fileOf(path)),
-  );
-  const warm = warmPath
-    ? await load<typeof import('../../simulator/warm-simulators.ts')>(warmPath)
-    : undefined;
+  const { stopWarmSimulators } =
+    await load<typeof import('../../simulator/warm-simulators.ts')>('simulator/warm-simulators');
   // The adapter may build its store when it is loaded.
   const { objects = {}, roles } = (await systemOfConfig({ system })) ?? {};
   const workload =
@@ -58,7 +53,7 @@ export async function trialsPerCpuMinute(dist: string, system: string, trials: n
         throw new Error(`seed ${seed} of ${system} ended early, with exit code ${exitCode}`);
     }
   } finally {
-    await warm?.stopWarmSimulators();
+    await stopWarmSimulators();
     await rm(out, { recursive: true, force: true });
   }
   return (60_000 * trials) / (cpuMs() - beforeMs);

@@ -117,7 +117,6 @@ export const campaignShape = v.object({
   /** Other trials with a violation in which no operation succeeded. */
   unservedTrials: optional(v.number()),
   /** Trials that replaced one likely to hit a known finding. Only earlier versions did that. */
-  steeredTrials: v.number(),
   /** Valid trials in which none of the drawn faults took effect. */
   faultFreeTrials: optional(v.number()),
   /** Faults that valid trials drew, and that took effect in no trial with a verdict. */

@@ -25,7 +25,6 @@ type Totals = Pick<
   | 'trials'
   | 'validTrials'
   | 'startupCrashes'
-  | 'steeredTrials'
   | 'faultFreeTrials'
   | 'ineffectiveFaults'
   | 'findings'
@@ -61,7 +60,6 @@ export class Tally {
     validTrials: 0,
     startupCrashes: 0,
     unservedTrials: 0,
-    steeredTrials: 0,
     faultFreeTrials: 0,
   };
   /** The faults that valid trials drew in vain. */
@@ -118,7 +116,6 @@ export class Tally {
     if (line.crashedAtStartup === true) this.#counts.startupCrashes++;
     if (line.servedNothing === true) this.#counts.unservedTrials++;
     const hasTested = missing === undefined && line.crashedAtStartup !== true && line.servedNothing !== true;
-    if (line.replaces !== undefined) this.#counts.steeredTrials++;
     if (missing !== undefined) this.#addWithoutVerdict(missing, line);
     else if (violations.every(({ accepted }) => accepted !== undefined)) this.#addPassed(line);
     if (hasTested) this.#extent = sumOfExtents([this.#extent, usedExtent(line)]);

@@ -92,8 +92,6 @@ export const trialLineShape = v.object({
   settings: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** By message, whether the trial covered a `sometimes` or `reachable` assertion of the store. */
   coverage: optional(v.record(v.string(), v.boolean())),
-  /** Only from earlier versions: the seed that this one replaced, because that drew a test likely to hit a known finding. */
-  replaces: optional(v.number()),
   /** On a shard's first line. Earlier versions did not write it. */
   campaign: optional(campaignPlanShape),
   /** On the last line of a shard that ran to its end: how many lines it has. */

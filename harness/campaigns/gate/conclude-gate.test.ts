@@ -52,9 +52,9 @@ describe("a gate's verdict", () => {
 
 describe("a gate's policy", () => {
   it.each<readonly [Policy, string]>([
-    [{ leastAvailability: 0.9, longestRecoveryMs: 500 }, 'VALID: 1 test: 1 valid'],
-    [{ leastAvailability: 0.95 }, 'INVALID: 1 test: 1 missed a threshold'],
-    [{ longestRecoveryMs: 499 }, 'INVALID: 1 test: 1 missed a threshold'],
+    [{ minAvailability: 0.9, maxRecoveryMs: 500 }, 'VALID: 1 test: 1 valid'],
+    [{ minAvailability: 0.95 }, 'INVALID: 1 test: 1 missed a threshold'],
+    [{ maxRecoveryMs: 499 }, 'INVALID: 1 test: 1 missed a threshold'],
     [{ requiredWorkloads: ['register'], requiredFaults: ['partition'] }, 'VALID: 1 test: 1 valid'],
     [
       { requiredWorkloads: ['set'], requiredFaults: ['kill'] },
@@ -65,8 +65,8 @@ describe("a gate's policy", () => {
   );
 
   it.each<readonly [Policy, string]>([
-    [{ leastAvailability: 0.95 }, 'availability was 90 %, below the required 95 %'],
-    [{ longestRecoveryMs: 499 }, 'recovery took 500 ms, more than the allowed 499 ms'],
+    [{ minAvailability: 0.95 }, 'availability was 90 %, below the required 95 %'],
+    [{ maxRecoveryMs: 499 }, 'recovery took 500 ms, more than the allowed 499 ms'],
   ])('%j says by how much it was missed', (policy, note) => {
     expect(concludeGate(gateWith(['valid'], { policy }), '').tests[0]).toMatchObject({ note });
   });

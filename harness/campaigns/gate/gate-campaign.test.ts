@@ -5,7 +5,7 @@ import { concludeGate, trialsAcceptedBy } from './conclude-gate.ts';
 import { fuzzOptionsOf } from './fuzz-config.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
-import { policyOf, refuseMisshapenGate } from './gate-config.ts';
+import { refuseMisshapenGate } from './gate-config.ts';
 
 const today = '2026-01-02';
 
@@ -57,16 +57,6 @@ describe('the configuration', () => {
     expect(() => refuseMisshapenGate({ fuzz: { for: '1m' } })).not.toThrow();
     expect(() => refuseMisshapenGate({ fuzz: { minTrails: 5 } as never })).toThrow(
       /fuzz: unknown 'minTrails'.*minTrials/,
-    );
-  });
-
-  it('has two names for each threshold', () => {
-    expect(policyOf({ tests: {}, minAvailability: 0.5, maxRecoveryMs: 9 })).toEqual({
-      leastAvailability: 0.5,
-      longestRecoveryMs: 9,
-    });
-    expect(() => refuseMisshapenGate({ fuzz: {}, minAvailability: 0.5, leastAvailability: 0.9 })).toThrow(
-      'older name',
     );
   });
 

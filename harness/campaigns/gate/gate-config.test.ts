@@ -7,7 +7,7 @@ describe('refuseMisshapenGate', () => {
 
   it('accepts what the types allow', () => {
     expect(() =>
-      refuseMisshapenGate({ tests, leastAvailability: 0.9, expectedViolations: [known] }),
+      refuseMisshapenGate({ tests, minAvailability: 0.9, expectedViolations: [known] }),
     ).not.toThrow();
   });
 
@@ -24,7 +24,8 @@ describe('refuseMisshapenGate', () => {
       'tests.a: timeLimitMs is text; allowed: a number of milliseconds; write timeLimitMs: 5000',
     ],
     [{ tests, requiredFaults: ['kil'] }, "requiredFaults: unknown 'kil'; did you mean 'kill'? Allowed: "],
-    [{ tests, leastAvailability: 90 }, 'leastAvailability: 90; it must be a fraction from 0 to 1'],
+    [{ tests, lowestAvailability: 0.9 }, 'allowed: tests, fuzz, fallback, minAvailability, maxRecoveryMs'],
+    [{ tests, minAvailability: 90 }, 'minAvailability: 90; it must be a fraction from 0 to 1'],
     [
       { tests, expectedViolations: [{ ...known, until: '2027-02-30' }] },
       'until is 2027-02-30; it must be a date',

@@ -96,8 +96,10 @@ export interface TestResult {
 export interface Policy {
   readonly requiredWorkloads?: readonly string[];
   readonly requiredFaults?: readonly string[];
-  readonly leastAvailability?: number;
-  readonly longestRecoveryMs?: number;
+  /** The minimum share of operations that get a response, in every test, from 0 to 1. */
+  readonly minAvailability?: number;
+  /** The maximum time from any heal until throughput is back to 90%. */
+  readonly maxRecoveryMs?: number;
   readonly expectedViolations?: readonly ExpectedViolation[];
   /** The ID of the Docker image to be released, such as `sha256:81551dadaee9…`. No test may use a different image. */
   readonly image?: string;

@@ -5,7 +5,7 @@ import { whyGateNeverValid } from './never-valid.ts';
 
 const planned = (cells: readonly TestCase[], changes: Partial<Gate> = {}): Gate =>
   gateOf([], { cells, ...changes });
-const policy = { requiredFaults: ['pause'], requiredWorkloads: ['set'], leastAvailability: 0.9 };
+const policy = { requiredFaults: ['pause'], requiredWorkloads: ['set'], minAvailability: 0.9 };
 
 it('names the requirements that neither a test nor the campaign can meet', () => {
   const gate = planned([testCase('a')], { policy });

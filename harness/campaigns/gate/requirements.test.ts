@@ -65,7 +65,7 @@ describe('the tests in which an expected violation occurred', () => {
   });
 
   it('include a test that missed a threshold', () => {
-    const policy = { ...policyOf({ signature: 'stale-read' }), leastAvailability: 0.9 };
+    const policy = { ...policyOf({ signature: 'stale-read' }), minAvailability: 0.9 };
     expect(detailsOf(gateOf([[a, invalid('stale-read')]], { policy }))).toContain(
       'stale-read occurred in 1 of 1 test',
     );

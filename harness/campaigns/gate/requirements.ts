@@ -52,7 +52,7 @@ export function requirementsOf(
 
 /** Thresholds apply to valid runs, except for runs of saved findings. */
 function thresholds(
-  { leastAvailability: min, longestRecoveryMs: maxMs }: Policy,
+  { minAvailability: min, maxRecoveryMs: maxMs }: Policy,
   tests: readonly TestOutcome[],
 ): StatusRow[] {
   const runs = tests.flatMap(({ testCase, attempt }) =>

@@ -121,12 +121,12 @@ function withLimits(
 
 function missedLimit(
   { availability = 0, recoveryMs = 0 }: Attempt,
-  { leastAvailability = 0, longestRecoveryMs = Infinity }: Policy,
+  { minAvailability = 0, maxRecoveryMs = Infinity }: Policy,
 ): string | undefined {
-  if (availability < leastAvailability)
-    return `availability was ${percentText(availability)}, below the required ${percentText(leastAvailability)}`;
-  if (recoveryMs > longestRecoveryMs)
-    return `recovery took ${recoveryMs} ms, more than the allowed ${longestRecoveryMs} ms`;
+  if (availability < minAvailability)
+    return `availability was ${percentText(availability)}, below the required ${percentText(minAvailability)}`;
+  if (recoveryMs > maxRecoveryMs)
+    return `recovery took ${recoveryMs} ms, more than the allowed ${maxRecoveryMs} ms`;
   return undefined;
 }
 

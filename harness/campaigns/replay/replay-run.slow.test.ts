@@ -7,7 +7,6 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { planConfig } from '../../plan/plan-config.ts';
-import { trialOfRun } from '../fuzz/trial-of-run.ts';
 import { differencesOf, replayRun } from './replay-run.ts';
 
 async function directory(): Promise<string> {
@@ -43,7 +42,6 @@ describe('a run directory', () => {
     expect(same.map(({ file }) => file)).toContain('history.jsonl');
     const other = await differencesOf(first, await made(out, ['--seed=4', '--ops-per-key=20']), false);
     expect(other.find(({ file }) => file === 'history.jsonl')?.isSame).toBe(false);
-    await expect(trialOfRun(first)).rejects.toThrow(`${first}: rerunning it finds nothing`);
   });
 
   it('that replays differently is a harness failure, unless an earlier build made it', {
@@ -57,14 +55,6 @@ describe('a run directory', () => {
     delete saved.plan.config;
     await writeFile(join(run, 'run.json'), JSON.stringify(saved));
     expect(await replayRun(run, out)).toBe(exitCodes.unknown);
-  });
-
-  it('with stale lease reads converts to a trial that has them too', { timeout: 120_000 }, async () => {
-    const faults = ['--system=register-lease', '--nemesis=partition,monotonic', '--nemesis-interval=1s'];
-    const size = ['--time-limit=4s', '--rate=100', '--seed=1'];
-    const kept = await trialOfRun(await made(await directory(), [...faults, ...size]));
-    expect(kept.trial.leases).toBe('all');
-    expect(kept.finding).toMatchObject({ kind: 'violation' });
   });
 
   it('of a real environment or of a fuzzer trial is rejected', async () => {

@@ -1,5 +1,5 @@
 import { assert, describe, expect, it } from 'vitest';
-import { earlyEnds, type Failure, likelySchedules, minimizeRun, removeFaults } from './minimize-run.ts';
+import { earlyEnds, type Failure, likelySchedules, minimizeRun } from './minimize-run.ts';
 import type { RunSize } from './run-size.ts';
 import { type Schedule, startOf } from './schedule.ts';
 
@@ -175,7 +175,8 @@ describe('a run that is not exact', () => {
     async (indexes) => {
       const needed = whole.injections.filter((_, index) => indexes.some((each) => each === index));
       const { tried, options } = searchFor((each) => has(each, ...needed.map(startOf)));
-      expect((await removeFaults(original, options)).schedule).toEqual({ ...whole, injections: needed });
+      const { withFullLoad } = await minimizeRun(original, options);
+      expect(withFullLoad.schedule.injections.map(startOf)).toEqual(needed.map(startOf));
       expect(new Set(tried.map((each) => JSON.stringify(each))).size).toBe(tried.length);
     },
   );
@@ -183,8 +184,8 @@ describe('a run that is not exact', () => {
   it('separates two faults that begin at the same time', async () => {
     const injections = ['n1', 'n2'].map((node) => [{ atMs: 300, tookMs: 0, f: 'kill', value: [node] }]);
     const { options } = searchFor((each) => JSON.stringify(each).includes('n1'));
-    const { schedule } = await removeFaults({ ...original, schedule: { ...whole, injections } }, options);
-    expect(schedule.injections).toEqual(injections.slice(0, 1));
+    const { withFullLoad } = await minimizeRun({ ...original, schedule: { ...whole, injections } }, options);
+    expect(withFullLoad.schedule.injections).toEqual(injections.slice(0, 1));
   });
 });
 

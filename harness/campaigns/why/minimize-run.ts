@@ -1,4 +1,4 @@
-// The search behind `why` and `test --shrink`: cuts a run at its violation, removes faults, and then replaces or reduces its load. A change
+// The search behind `why`: cuts a run at its violation, removes faults, and then replaces or reduces its load. A change
 // is kept only if the run still fails. Changes late in the run are tried first, because an exact run stays identical up to them.
 
 import assert from 'node:assert';
@@ -109,16 +109,6 @@ export async function minimizeRun<F extends Failure>(
     await search.dropLateFaults();
   }
   return { smallest: search.smallest, withFullLoad, hasTriedEachFault };
-}
-
-/** Only the stage that removes faults. The others keep their times. */
-export async function removeFaults<F extends Failure>(
-  original: F,
-  options: Omit<MinimizeOptions<F>, 'scriptsOf'>,
-): Promise<F> {
-  const search = new Search(original, { ...options, scriptsOf: () => [] });
-  await search.removeFaults();
-  return search.best;
 }
 
 class Search<F extends Failure> {

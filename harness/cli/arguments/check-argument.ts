@@ -12,7 +12,6 @@ import {
   type QuestionId,
 } from '../../../checkers/readings/questions.ts';
 import type { HistoryChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
-import { currentName } from '../../../checkers/released/algorithm-names.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import type { CheckFileOptions, OnOrder } from '../../check/check-file-options.ts';
 import { checkRecording } from '../../check/check-recording.ts';
@@ -72,28 +71,19 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
   // A level replaces the workload's checker, and has its own kinds of findings.
   const replacesChecker = (args.consistency ?? 'linearizable') !== 'linearizable';
   const spec =
-    workload === undefined
-      ? undefined
-      : await specOf(workload, isKv || !replacesChecker ? args.allow : undefined);
+    workload === undefined ? undefined : await specOf(workload, replacesChecker ? undefined : args.allow);
   const model =
     (isKv ? undefined : args.model) ?? (spec?.checker === 'linearizable' ? spec.model : undefined);
   const entry = model === undefined ? undefined : await requestedModel(model);
   if (entry !== undefined) startOf(entry, initial);
   if (args.versioned !== undefined && (entry === undefined || !hasVersions(entry)))
     throw new UsageError('--versioned needs --model versioned-register or revision-register');
-  if (args.algorithm !== undefined && !everyAlgorithm().includes(currentName(args.algorithm)))
+  if (args.algorithm !== undefined && !everyAlgorithm().includes(args.algorithm))
     throw unknownName('--algorithm', args.algorithm, everyAlgorithm());
   const assume = args.assume === undefined ? undefined : answersOf(args.assume);
   if (initial !== undefined && assume?.initialValue === false)
     throw new UsageError('--initial and --assume starts-empty contradict each other; choose one');
-  // Released versions accept the two flags together.
-  if (isKv && replacesChecker)
-    process.stderr.write(
-      '--consistency has no effect with --model kv, which is always checked for linearizability\n',
-    );
-  const required = isKv
-    ? undefined
-    : requiredChecker(model === undefined ? spec : { checker: 'linearizable', model }, args);
+  const required = requiredChecker(model === undefined ? spec : { checker: 'linearizable', model }, args);
   const checkedBy = required ?? spec;
   const isAllowInSpec = required === undefined && spec !== undefined && !isGeneral(spec);
   return defined({

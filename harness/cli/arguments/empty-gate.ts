@@ -16,7 +16,7 @@ export function refuseEmptyGate(args: GateArguments): void {
   const flags = givenTestFlags(args);
   if (hasSubject(args)) return;
   const configs = configsBelow();
-  // Released scripts describe tests of the built-in register with flags alone.
+  // Outside a project, flags alone describe tests of the built-in register.
   if (configs.length === 0 && (flags.length > 0 || args.fuzz !== undefined)) return;
   const [adapter] = findAdapters();
   const remedy =

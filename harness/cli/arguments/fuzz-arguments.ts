@@ -1,4 +1,4 @@
-// The arguments of `faultline fuzz`, `shrink` and `replay`.
+// The arguments of `faultline fuzz` and `replay`.
 
 import { fuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { needed, text, toggle } from '../../plan/flags/flag.ts';
@@ -14,7 +14,6 @@ export const fuzzSyntax = {
   flags: {
     ...optionFlags,
     system: { ...optionFlags.system, conflicts: ['mutant'] },
-    steer: toggle('has no effect; accepted for older scripts'),
     config: {
       ...configFlag,
       describe: 'configuration file with the defaults and the known findings [default: as for "gate"]',
@@ -46,17 +45,3 @@ export const replaySyntax = {
 };
 
 export type ReplayArguments = ArgumentsOf<typeof replaySyntax>;
-
-export const shrinkSyntax = {
-  name: 'shrink',
-  about: 'the older name of "faultline why", for simulated runs only',
-  isHidden: true,
-  positionals: { trial },
-  flags: {
-    'time-budget': text(
-      'time limit; the smallest trial found by then is saved [default: 60s, or 10m for systems that are not built in]',
-    ),
-  },
-};
-
-export type ShrinkArguments = ArgumentsOf<typeof shrinkSyntax>;

@@ -290,14 +290,7 @@ describe('check', () => {
     expect(await complaint('check', 'valid.jsonl', ...model, '--algorithm', 'best')).toContain(
       'unique-writes',
     );
-    const alone = await place.start(
-      'check',
-      'valid.jsonl',
-      ...model,
-      '--algorithm',
-      'wing-gong-lowe',
-      '--json',
-    );
+    const alone = await place.start('check', 'valid.jsonl', ...model, '--algorithm', 'search', '--json');
     expect(alone.stdout).toContain('"algorithm": "search"');
     for (const size of ['-1', '0', '1e999', 'abc']) {
       expect(await complaint('check', 'valid.jsonl', ...model, '--memory-budget', size)).toContain('MiB');

@@ -59,9 +59,6 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     const replay = await simulate(adapter, '--rate 8 --faults faultline-runs/latest');
     const verdictOf = (text: string) => /INVALID: .*/.exec(text)?.[0];
     expect(verdictOf(replay.output)).toBe(verdictOf(output));
-    const shrink = '--env sim --rate 8 --faults faultline-runs/latest --shrink --repeat 1';
-    const shrunk = await run('test register', adapter, shrink);
-    expect(shrunk.output).toContain('The violation reproduced with 1 of ');
     const without = await simulate(adapter, `${flags} --failover-timeout 0`);
     expect(without.exitCode, without.output).toBe(exitCodes.valid);
   });

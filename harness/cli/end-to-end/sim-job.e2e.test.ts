@@ -1,6 +1,6 @@
 // End-to-end tests of simulated runs: they are identical byte for byte wherever and whenever they run.
 
-import { readFile, realpath, writeFile } from 'node:fs/promises';
+import { readFile, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../core/exit-codes.ts';
@@ -43,44 +43,6 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
     expect((await runIn(places[0].path, ['runs', '--json'])).stdout).not.toContain('"startedAt": "2030');
   });
 
-  it('of a mutant leaves out the faults that the violation does not need', { timeout: 300_000 }, async () => {
-    const [partition, kill] = [
-      { f: 'start-partition', value: 'leader' },
-      { f: 'kill', value: ['n1'] },
-    ];
-    const faults = {
-      format: 1,
-      nodes: ['n1', 'n2', 'n3'],
-      faults: ['partition', 'kill'],
-      seed: 1,
-      lengthMs: 2500,
-      calls: [
-        { atMs: 200, ...partition },
-        { atMs: 1400, f: 'stop-partition' },
-        { atMs: 1600, ...kill },
-        { atMs: 1900, f: 'start' },
-      ],
-    };
-    await writeFile(join(places[0].path, 'faults.json'), JSON.stringify(faults));
-    const argv = ['test', 'register', '--env', 'sim', '--mutant', 'stale-read', '--warm-up', '500ms'];
-    const { stdout, exitCode } = await places[0].start(
-      ...argv,
-      '--faults',
-      'faults.json',
-      '--shrink',
-      '--repeat',
-      '1',
-    );
-    expect(stdout).toContain('The violation reproduced with 1 of 2 faults:\n  partition: the leader ');
-    expect(stdout).toContain('INVALID [mutant stale-read]');
-    expect(exitCode).toBe(exitCodes.violation);
-    const [, smallest = ''] = /faultline replay (\S+)/.exec(stdout) ?? [];
-    const history = await readFile(join(places[0].path, smallest, 'history.jsonl'), 'utf8');
-    expect(history).toContain('"f":"start-partition"');
-    expect(history).not.toContain('"f":"kill"');
-    expect((await runIn(places[0].path, ['replay', smallest])).stdout).toContain('The replay is identical');
-  });
-
   it('makes a node install a snapshot', async () => {
     const argv = [...simulated, '--nemesis', 'snapshot', '--time-limit', '6s', '--seed', '1'];
     const { stdout, exitCode } = await runIn(places[0].path, argv);
@@ -89,12 +51,6 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
     expect(await latest(places[0], 'history.jsonl')).toMatch(
       /"f":"install-snapshot".*"installed":\{"n\d":[1-9]/,
     );
-  });
-
-  it('of the fuzzer accepts --steer, and says that it has no effect', async () => {
-    const { stderr, exitCode } = await places[0].start('fuzz', '--steer', '--seeds', '1', '--jobs', '1');
-    expect(stderr).toContain('--steer has no effect');
-    expect(exitCode).toBe(exitCodes.valid);
   });
 
   it.each([

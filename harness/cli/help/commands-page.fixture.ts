@@ -5,14 +5,7 @@ import { flagNames } from '../../plan/flags/parse-args.ts';
 import { flagsOf } from '../../plan/flags/test-options.ts';
 import { runningSettings, settings } from '../../plan/settings/settings.ts';
 import { type Command, commandGroups } from '../commands.ts';
-import {
-  argumentEntries,
-  type Entry,
-  flagEntries,
-  formatSummary,
-  formatUsage,
-  visibleFlags,
-} from './command-entries.ts';
+import { argumentEntries, type Entry, flagEntries, formatSummary, formatUsage } from './command-entries.ts';
 import { helpPages } from './help-pages.ts';
 
 const introduction = `# Commands
@@ -27,9 +20,7 @@ const testingCommands: readonly string[] = ['test', 'fuzz', 'gate', 'scorecard']
 const settingFlags: Flags = flagsOf({ ...settings, ...runningSettings });
 
 export function renderCommandsPage(): string {
-  const groups = Object.entries(commandGroups).map(
-    ([title, group]) => [title, group.filter(({ isHidden }) => isHidden !== true)] as const,
-  );
+  const groups = Object.entries(commandGroups);
   const index = groups.map(
     ([title, group]) => `| ${title} | ${group.map(({ name }) => `[\`${name}\`](#${name})`).join(', ')} |`,
   );
@@ -42,7 +33,7 @@ export function renderCommandsPage(): string {
 }
 
 function renderCommand(command: Command): readonly string[] {
-  const flags = visibleFlags(command);
+  const { flags } = command;
   const isTesting = testingCommands.includes(command.name);
   const shared = isTesting ? findSettings(flags, '') : [];
   const sharedWithSystem = isTesting ? findSettings(flags, 'with --system: ') : [];

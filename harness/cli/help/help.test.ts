@@ -29,9 +29,7 @@ afterAll(() => project[Symbol.asyncDispose]());
 const flagsIn = (page: string) =>
   [...page.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name = '']) => name);
 
-const listed = commands.filter(({ isHidden }) => isHidden !== true);
-
-describe.each(listed)('faultline $name', ({ name, flags }) => {
+describe.each(commands)('faultline $name', ({ name, flags }) => {
   it('--help starts with examples of this command', async () => {
     const { stdout } = await project.start(name, '--help');
     expect(stdout.split('\n\n')[2]).toMatch(new RegExp(`^Examples\n  # .*\n  faultline ${name}\\b`));
@@ -40,12 +38,7 @@ describe.each(listed)('faultline $name', ({ name, flags }) => {
 
   it('--help-all shows every flag once', async () => {
     const { stdout } = await project.start(name, '--help-all');
-    expect(flagsIn(stdout).sort()).toEqual(
-      Object.keys(flags)
-        .filter((flag) => flags[flag]?.isHidden !== true)
-        .sort(),
-    );
-    expect(stdout).not.toContain('shrink');
+    expect(flagsIn(stdout).sort()).toEqual(Object.keys(flags).sort());
   });
 });
 
@@ -66,8 +59,7 @@ it('the first screen fits 80 by 24 with the prompt, and ends with the index of t
 
 it('faultline --help-all names every command', async () => {
   const { stdout } = await project.start('--help-all');
-  expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(listed.map(({ name }) => name)));
-  expect(stdout).not.toContain('shrink');
+  expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(commands.map(({ name }) => name)));
 });
 
 const succeeds = async (...argv: readonly string[]) =>

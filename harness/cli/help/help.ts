@@ -6,7 +6,7 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { runnable, wrappedProse } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';
 import { type Command, commandGroups, commands } from '../commands.ts';
-import { argumentEntries, flagEntries, formatSummary, formatUsage, visibleFlags } from './command-entries.ts';
+import { argumentEntries, flagEntries, formatSummary, formatUsage } from './command-entries.ts';
 import { type Example, firstExamples, helpPages, mainCommands } from './help-pages.ts';
 import { nameSection } from './name-section.ts';
 
@@ -34,13 +34,7 @@ export function firstScreen(): string {
 
 export function overview(): string {
   const columns = helpWidth();
-  const groups = Object.entries(commandGroups).map(([title, group]) =>
-    nameSection(
-      title,
-      group.filter(({ isHidden }) => isHidden !== true),
-      columns,
-    ),
-  );
+  const groups = Object.entries(commandGroups).map(([title, group]) => nameSection(title, group, columns));
   const codes = exitCodeMeanings.map(([code, about]) => ({ name: String(code).padStart(3), about }));
   return page([
     usage,
@@ -57,8 +51,7 @@ function manualLine(): string {
 }
 
 export function commandHelp(command: Command, showsAll: boolean): string {
-  const { name, groups = {} } = command;
-  const flags = visibleFlags(command);
+  const { name, flags, groups = {} } = command;
   const { examples = [], commonFlags } = helpPages[name] ?? {};
   const columns = helpWidth();
   const described = argumentEntries(command);

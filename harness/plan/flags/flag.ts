@@ -15,8 +15,6 @@ export interface Flag<Value = unknown> {
   readonly missing?: string;
   /** A positional argument that takes several values. */
   readonly isList?: true;
-  /** Accepted for older scripts, but not shown in the help. */
-  readonly isHidden?: true;
 }
 
 export type Flags = Readonly<Record<string, Flag>>;

@@ -188,7 +188,6 @@ const flags: Readonly<
   verbose: elsewhere,
   faults: elsewhere,
   repeat: elsewhere,
-  shrink: elsewhere,
   'time-budget': ['--time-budget 40s', { checkTimeoutMs: 40_000 }],
   'memory-budget': ['--memory-budget 100', { checkMemoryBytes: 104_857_600 }],
   allow: elsewhere,

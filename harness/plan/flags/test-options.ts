@@ -55,11 +55,6 @@ const runningControls = {
 
 const rerunControls = {
   repeat: number('run the test N times and count the violations'),
-  shrink: {
-    ...toggle('with --faults: remove the faults that the violation does not need'),
-    alias: 'thin',
-    isHidden: true as const,
-  },
 };
 
 const outputControls = {

@@ -148,13 +148,12 @@ function headlineOf(campaign: Campaign): string {
 const timeText = (ms: number | undefined) => (ms === undefined ? undefined : durationText(ms * nanosPerMs));
 
 export function factsOf(campaign: Campaign): Block {
-  const { trials, validTrials, elapsedMs, simulatedMs, steeredTrials } = campaign;
+  const { trials, validTrials, elapsedMs, simulatedMs } = campaign;
   const facts = defined({
     Trials: countText(trials),
     Valid: countText(validTrials),
     Invalid: countText(decidedTrials(campaign) - validTrials),
     'Without a verdict': countText(trials - decidedTrials(campaign)),
-    'Steered away from a finding': steeredTrials || undefined,
     Duration: timeText(elapsedMs || undefined),
     'Simulated time': timeText(simulatedMs || undefined),
   });

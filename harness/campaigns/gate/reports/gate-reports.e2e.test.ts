@@ -79,7 +79,7 @@ it('the page has the time of all runs and the repetitions', () => {
 });
 
 it('the guarantees follow the tests, with each requirement and its status', () => {
-  const policy = { requiredFaults: ['partition', 'clock'], leastAvailability: 0.9, longestRecoveryMs: 500 };
+  const policy = { requiredFaults: ['partition', 'clock'], minAvailability: 0.9, maxRecoveryMs: 500 };
   const strict = gateOf(
     [
       [testCase('a'), attempt('valid', { availability: 0.8, recoveryMs: 100 })],

@@ -1,61 +1,29 @@
 // Reduces a trial of the built-in register to the few calls and faults that it needs, and prints its trace. `faultline why`
-// does this for trials; `faultline shrink` is its older name.
+// does this for trials.
 
-import { join, resolve } from 'node:path';
-import { plural } from '../../checkers/plural.ts';
-import { mutantNamed } from '../../cluster/built-in/mutants/catalogue.ts';
-import { systemNamed } from '../../cluster/systems/registry.ts';
-import { wrappedText } from '../../reports/text/wrap-text.ts';
-import { isRunPath, readTrial, saveScenario, trialFileOf } from '../campaigns/fuzz/corpus.ts';
-import { NothingSmallerError } from '../campaigns/fuzz/register/shrink/shrink.ts';
-import { shrinkToRule } from '../campaigns/fuzz/register/shrink/shrink-to-rule.ts';
-import { featureTrace } from '../campaigns/fuzz/register/trace/feature-trace.ts';
-import { scenarioTrace } from '../campaigns/fuzz/register/trace/scenario-trace.ts';
-import { type Scenario, sizeOf } from '../campaigns/fuzz/register/trial/scenario.ts';
-import { checkFeatureOf } from '../campaigns/fuzz/register/trial/trial-feature.ts';
-import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
-import type { WhyResult } from '../campaigns/why/why-result.ts';
-import { UsageError } from '../core/errors.ts';
-import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
-import { exitWith } from '../core/process/exit-guard.ts';
-import { watchSimulatedNodes } from '../core/stuck-code/watch-stuck-code.ts';
-import { readSimulatedTest } from '../plan/config/test-of-run.ts';
-import { durationMs } from '../plan/flags/duration.ts';
-import { onInterrupt } from '../terminal/interrupt.ts';
-import { print } from '../terminal/runnable-commands.ts';
-import { StatusLine } from '../terminal/status-line.ts';
-import type { ShrinkArguments } from './arguments/fuzz-arguments.ts';
+import { resolve } from 'node:path';
+import { plural } from '../../../checkers/plural.ts';
+import { mutantNamed } from '../../../cluster/built-in/mutants/catalogue.ts';
+import { wrappedText } from '../../../reports/text/wrap-text.ts';
+import { UsageError } from '../../core/errors.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { exitWith } from '../../core/process/exit-guard.ts';
+import { watchSimulatedNodes } from '../../core/stuck-code/watch-stuck-code.ts';
+import { onInterrupt } from '../../terminal/interrupt.ts';
+import { print } from '../../terminal/runnable-commands.ts';
+import { StatusLine } from '../../terminal/status-line.ts';
+import { readTrial, saveScenario } from '../fuzz/corpus.ts';
+import { NothingSmallerError } from '../fuzz/register/shrink/shrink.ts';
+import { shrinkToRule } from '../fuzz/register/shrink/shrink-to-rule.ts';
+import { featureTrace } from '../fuzz/register/trace/feature-trace.ts';
+import { scenarioTrace } from '../fuzz/register/trace/scenario-trace.ts';
+import { type Scenario, sizeOf } from '../fuzz/register/trial/scenario.ts';
+import { checkFeatureOf } from '../fuzz/register/trial/trial-feature.ts';
+import type { WhyResult } from './why-result.ts';
 
-/** How often a store's smallest test is run, to count its violations. */
-const countedRuns = 3;
-
-/** Resolves to the exit code of the finding. */
-export async function shrinkCommand(args: ShrinkArguments): Promise<number> {
-  const path = trialFileOf(args.trial) ?? args.trial;
-  if (await isRunPath(path)) {
-    const { system } = (await readSimulatedTest(path)).config;
-    if (system !== undefined && systemNamed(system)?.isBuiltIn !== true)
-      return (await import('./why-command.ts')).whyCommand({
-        run: path,
-        out: undefined,
-        system: undefined,
-        'time-budget': args['time-budget'] ?? '10m',
-        repeat: countedRuns,
-        yes: false,
-      });
-  }
-  return exitCodeOf((await shrinkTrial(args)).verdict);
-}
-
-export async function shrinkTrial({
-  trial: given,
-  'time-budget': budget,
-}: ShrinkArguments): Promise<WhyResult> {
-  const timeoutMs = durationMs('time-budget', budget ?? '60s');
-  const path = trialFileOf(given) ?? given;
+export async function shrinkTrial(path: string, timeoutMs: number): Promise<WhyResult> {
   watchSimulatedNodes();
-  const isRun = await isRunPath(path);
-  const saved = isRun ? await trialOfRun(path) : await readTrial(path);
+  const saved = await readTrial(path);
   const failures = await checkFeatureOf(saved.trial);
   for (const each of failures) print(`${featureTrace(each).join('\n')}\n`);
   if (saved.finding.kind === 'feature') {
@@ -89,7 +57,7 @@ export async function shrinkTrial({
     });
     status.clear();
     const { scenario, happened } = shrunk;
-    const file = await saveScenario(isRun ? join(path, 'run.json') : path, shrunk);
+    const file = await saveScenario(path, shrunk);
     for (const line of await scenarioTrace(shrunk)) print(line);
     print('');
     const { ledTo } = shrunk;
