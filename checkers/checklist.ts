@@ -47,7 +47,7 @@ export interface ChecklistItem extends Goal {
   readonly detail: string;
   /** What went wrong, if an item was not shown for another reason than bad luck. No other run makes up for it. */
   readonly obstacle?: (typeof obstacles)[number];
-  /** What a met item rests on. With a count of zero it fails nothing, but reports call it not checked. Absent up to version 0.7.0. */
+  /** What a met item rests on. With a count of zero it fails nothing, but reports call it not checked. */
   readonly evidence?: ItemEvidence;
 }
 

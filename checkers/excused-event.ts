@@ -10,7 +10,7 @@ export interface LoggedException {
   readonly node: string;
   readonly message: string;
   readonly kind: (typeof exceptionKinds)[number];
-  /** Whether it still occurred after the last heal. Versions up to 0.5.0 did not record that. */
+  /** Whether it still occurred after the last heal. */
   readonly recurs?: boolean;
   /** The innermost frames outside of libraries, or else outside of the runtime. */
   readonly frames: readonly { readonly function: string; readonly file?: string; readonly line?: number }[];

@@ -75,7 +75,7 @@ export function actionsWorkload({
     lapCalls: [...required, ...always],
     closingGenerator: awaitUnfinished(finalTimeoutMs, Math.min(nodes, concurrency)),
     firstSuccessTimeoutMs: firstSuccessTimeoutsMs[commands.length === 0 ? 'function' : 'command'],
-    checker: { checker: actions, steps, onEveryNode: true },
+    checker: { checker: actions, steps },
     required,
     progressCalls: required,
   };

@@ -30,7 +30,7 @@ function check(script: string, deadlineExcuse?: DeadlineExcuse) {
       { ...call, time: i * 1e9, type: 'info', ...completion },
     ];
   });
-  return actionsChecker({ checker: 'actions', steps, onEveryNode: true }).check(History.of(ops), budget({}), {
+  return actionsChecker({ checker: 'actions', steps }).check(History.of(ops), budget({}), {
     isPartial: false,
     deadlineExcuse,
   });

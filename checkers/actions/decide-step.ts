@@ -10,7 +10,6 @@ import { list } from '../linearizability/explain/describe-operation.ts';
 import { plural } from '../plural.ts';
 import { pushTo } from '../push-to.ts';
 import {
-  type ActionsChecker,
   type Failure,
   failureText,
   goalOf,
@@ -29,7 +28,7 @@ export interface Decision {
   readonly silent?: { readonly nodes: readonly string[]; readonly sentence: string };
 }
 
-export interface FinalPhase extends Pick<ActionsChecker, 'onEveryNode'> {
+export interface FinalPhase {
   readonly excuse: DeadlineExcuse | undefined;
   /** Infinity if the run did not get that far. */
   readonly index: number;
@@ -52,7 +51,7 @@ export function completionsByStep(history: History): ReadonlyMap<string, readonl
 }
 
 /** The check of all properties after the last heal, and the one after the quiet time if the run has it. */
-export function finalPhases(history: History): readonly Omit<FinalPhase, 'excuse' | 'onEveryNode'>[] {
+export function finalPhases(history: History): readonly Omit<FinalPhase, 'excuse'>[] {
   const { index: first = Infinity, time = 0 } = phases(history).find(({ name }) => name === 'final') ?? {};
   const later = [...history].filter(({ index }) => index > first);
   const starts = [first, ...later.filter(isRecheckMark).map(({ index }) => index)];
@@ -134,7 +133,7 @@ function decide(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
 /** The worst outcome among the nodes that answered. The others may be standbys, so a pass only names them. */
 function decideEventually(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
   const byNode = new Map<string | undefined, Op[]>();
-  for (const call of calls) pushTo(byNode, final.onEveryNode && call.node, call);
+  for (const call of calls) pushTo(byNode, call.node, call);
   const hasAnswer = (its: readonly Op[]): boolean => its.some(({ type }) => type === 'ok');
   const decisions = [...byNode]
     .filter(([, its]) => hasAnswer(its))

@@ -18,12 +18,6 @@ export type Step = {
 export interface ActionsChecker {
   readonly checker: typeof actions;
   readonly steps: readonly Step[];
-  /** @deprecated Only the saved runs of version 0.3.0 have it. */
-  readonly excuse?: string;
-  /** @deprecated Only the saved runs of version 0.3.0 have it. */
-  readonly mayStayDown?: true;
-  /** An `eventually` property must hold on every node that answers it. Versions up to 0.3.0 tried it only until it held on one. */
-  readonly onEveryNode?: true;
 }
 
 /** The value of an invocation. */

@@ -11,7 +11,7 @@ export const awaitLeaderCall = 'await-leader';
 /** The nemesis call that waits for a closing lap. It fails at the recovery timeout. */
 export const awaitRecoveryCall = 'await-recovery';
 
-/** The value of that call. Versions up to 0.5.0 gave it another, and recorded their conclusions as its evidence. */
+/** The value of that call. */
 export const lapValue = 'lap';
 
 export const recoveryGoal: Goal = { kind: 'recovery', name: 'after the last heal' };

@@ -23,8 +23,7 @@ export type RaftFindings = {
   readonly pairedReplies: number;
   /** The kinds of which no message was understood, in the group that was read best. */
   readonly unreadKinds: readonly UnreadKind[];
-  /** Absent in the findings that earlier releases saved. */
-  readonly unreadExamples?: readonly UnreadExample[];
+  readonly unreadExamples: readonly UnreadExample[];
   /** How many cases each rule has decided. */
   readonly cases: Readonly<Record<RaftRuleName, number>>;
   /** The first breach of each rule, in order. */

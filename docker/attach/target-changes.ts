@@ -186,7 +186,7 @@ export async function thawTarget(
 function details(undo: ForeignUndo): Details {
   const { id, container, image, run } = undo;
   if ([id, container, image, run].every((text) => typeof text === 'string'))
-    // Entries from earlier versions have no `limitsCpu`.
+    // Unless the entry says that no CPU limit was set, one is lifted.
     return {
       id,
       container,

@@ -74,13 +74,13 @@ export interface PlanSummary {
   readonly faults: readonly FaultBandLike[];
   /** The targets that the user gave to the faults. Each must be hit. */
   readonly targets?: readonly NamedTarget[];
-  /** What the run must show besides its faults and calls: its checks, and the return of its nodes. Earlier versions did not list them. */
-  readonly goals?: readonly Goal[];
+  /** What the run must show besides its faults and calls: its checks, and the return of its nodes. */
+  readonly goals: readonly Goal[];
   /** The versions between which the `upgrade` fault moves the nodes. */
   readonly upgrade?: Upgrade;
   /** Thresholds that fail the run. */
   readonly costLimits?: CostLimits;
-  /** The test as data, with its seed. Absent in older runs and if the config contained code. */
+  /** The test as data, with its seed. Absent if the config contained code. */
   readonly config?: object;
   /** The command that repeats this run, for display; empty if there is none. */
   readonly command: string;
@@ -95,8 +95,8 @@ export interface PlanSummary {
 export interface VerdictSentence {
   /** The sentence shown in the terminal, the report, the summary and JUnit output. */
   readonly sentence: string;
-  /** The part of it after `INVALID: ` and before the run's circumstances. Earlier versions did not store it. */
-  readonly reason?: string | undefined;
+  /** The part of it after `INVALID: ` and before the run's circumstances. */
+  readonly reason: string;
 }
 
 /** What a run has shown. */
@@ -104,8 +104,8 @@ export interface Verdict extends VerdictSentence {
   readonly conclusion: Conclusion;
   /** The history is incomplete: the run was interrupted or crashed, or the last line is truncated. */
   readonly partial: boolean;
-  /** What the run had to show, and whether it did. The conclusion follows from it. Earlier versions did not store it. */
-  readonly checklist?: Checklist;
+  /** What the run had to show, and whether it did. The conclusion follows from it. */
+  readonly checklist: Checklist;
   /** What went wrong without being a violation, each distinct event once. Absent if nothing did. */
   readonly excused?: readonly ExcusedEvent[];
   /** For an unknown verdict: what to change to get a definite one, one short line per entry. */

@@ -41,7 +41,7 @@ function readArrivals(file: string): { readonly wallMs: number; readonly bytes: 
   try {
     text = readFileSync(file, 'utf8');
   } catch {
-    // Runs from earlier versions, and logs that were not watched, have no arrivals file.
+    // A log that was not watched has no arrivals file.
     return [];
   }
   return text.split('\n').flatMap((line) => {

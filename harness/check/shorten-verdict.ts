@@ -4,7 +4,6 @@ import { type Ignored, ignoredText } from '../../checkers/ignored.ts';
 import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import type { Verdict } from '../verdict/ending.ts';
-import { reasonOf } from '../verdict/verdict-sentence.ts';
 
 /** The longest explanation of a short key's violation fits, with its hints. */
 const maxLength = 399;
@@ -16,7 +15,7 @@ export function shortenVerdict(
 ): Pick<TestRun, 'verdict' | 'notes'> {
   const excess = verdict.sentence.length - maxLength;
   if (excess <= 0) return { verdict };
-  const whole = reasonOf(verdict);
+  const whole = verdict.reason;
   const claim = whole.replace(`; not checked: ${ignoredText(ignored)}`, '');
   const unchecked = ignored.length === 0 ? '' : `; not checked: ${plural(ignored.length, 'item')}`;
   const room = whole.length - excess - unchecked.length;

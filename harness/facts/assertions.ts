@@ -22,7 +22,7 @@ export type Assertion = {
   readonly failures: number;
   /** The first failure of an `always` or an `unreachable` that no disk fault excuses. */
   readonly example?: Failure;
-  /** Its first failure on a node during a disk fault. Versions up to 0.5.0 counted that as `example`. */
+  /** Its first failure on a node during a disk fault. */
   readonly afterDiskFault?: Failure;
 };
 

@@ -8,13 +8,13 @@ import type { PlannedAdditions } from './additions.ts';
 export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   /** The user did not choose the quiet time, and so has not claimed that the properties outlast it. */
   readonly isQuietTimeDefault?: true;
-  /** The functions whose success shows that the system has recovered. Versions up to 0.4.0 did not store them. */
+  /** The functions whose success shows that the system has recovered. */
   readonly progressCalls?: readonly string[];
-  /** The functions that the closing lap compares with the warm-up. Absent in the built-in simulator, and up to version 0.5.0. */
+  /** The functions that the closing lap compares with the warm-up. */
   readonly lapCalls?: readonly string[];
   /** The length of the opening lap, if the warm-up was too short for it. It then comes on top of the warm-up and the time limit. */
   readonly addedWarmUpMs?: number;
-  /** The nodes with `syncsLater`, if the test has power losses. Versions up to 0.4.0 did not store them. */
+  /** The nodes with `syncsLater`, if the test has power losses. */
   readonly unsyncedNodes?: readonly string[];
   /** The size to which the values of some keys were padded. */
   readonly largeValueBytes?: number;
@@ -30,7 +30,7 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   readonly misspelledFields?: readonly MisspelledField[];
   /** Present if the test can show a failover: how long its first one waits, or 0 if it begins with none. */
   readonly failoverTimeoutMs?: number;
-  /** How long a healthy majority may serve nothing. Versions up to 0.6.0 did not store it. */
+  /** How long a healthy majority may serve nothing. */
   readonly recoveryTimeoutMs?: number;
   /** The nodes of the roles that declare `availableWithMajority`. */
   readonly nodesAvailableWithMajority?: readonly string[];

@@ -1,6 +1,7 @@
 // What a run records besides its history, from which its verdict follows. None of it says whether the system did right.
 
 import type { Wait } from '../../checkers/actions/doubts.ts';
+import type { CheckResult } from '../../checkers/checker.ts';
 import type { ExcusedEvent, LoggedException } from '../../checkers/excused-event.ts';
 import type { NodeName, UnexpectedExit } from '../core/environment.ts';
 import type { Obstacle } from '../traffic/payload.ts';
@@ -91,7 +92,7 @@ export interface Control {
   /** Its laps after the recovery timeout, before and after the quiet time. In place of laps that followed an exit, its calls before that. */
   readonly calls?: { readonly closing: Tally; readonly late: Tally };
   readonly hasExited?: true;
-  /** By signature, the share of the writes that a node lacked. Versions up to 0.7.0 added the shares of errors. */
+  /** By signature, the share of the writes that a node lacked. */
   readonly errorShares: Readonly<Record<string, number>>;
   /** By kind of call that stayed slow, its median in the last closing lap. */
   readonly slowMs?: Readonly<Record<string, number>>;
@@ -99,7 +100,7 @@ export interface Control {
   readonly waits?: Readonly<Record<string, Wait>>;
   /** The reason for its verdict, if that was a violation. */
   readonly violation?: string;
-  /** They count against the run that it is for. Versions up to 0.7.0 did not record them. */
+  /** They count against the run that it is for. */
   readonly wrongResults?: readonly BrokenCheck[];
   /** The failures at its end, as it listed them. */
   readonly listed?: readonly ExcusedEvent[];
@@ -107,17 +108,22 @@ export interface Control {
   readonly isPartial?: true;
 }
 
+/** The results of checks that the run's other facts do not suffice to repeat. Null if such a check had nothing to report. */
+export type RecordedChecks = Readonly<
+  Partial<Record<'actions' | 'liveness' | 'nodes' | 'costs', CheckResult | null>>
+>;
+
 /** Each is a member of run.json. */
 export interface RecordedFacts {
   /** Every exit that no fault brought about. */
   readonly exits: readonly RecordedExit[];
   /** Absent if the system declares no forbidden log lines. */
   readonly forbiddenLines?: readonly ForbiddenLine[];
-  /** How many lines were searched for them. Absent up to version 0.7.0. */
+  /** How many lines were searched for them. */
   readonly searchedLogLines?: number;
   /** The forbidden lines that a node logged once a disk fault had reached it. */
   readonly linesAfterDiskFaults?: readonly ForbiddenLine[];
-  /** Absent if the run ended early, in the built-in simulator, and in runs of earlier versions. */
+  /** Absent if the run ended early, and in the register's fuzz trials. */
   readonly nodeReturns?: readonly NodeReturn[];
   readonly laggingFollowers?: readonly LaggingFollower[];
   readonly uncheckedFollowers?: readonly UncheckedFollower[];
@@ -141,6 +147,7 @@ export interface RecordedFacts {
   readonly brokenChecks?: readonly BrokenCheck[];
   /** Absent if the run needed no control run. */
   readonly control?: Control;
+  readonly recordedChecks?: RecordedChecks | undefined;
 }
 
 export type JudgedPlan = Pick<PlanSummary, 'nodes' | 'faults' | 'environment'> & Partial<PlanSummary>;

@@ -21,7 +21,7 @@ const lineSchema = v.pipe(
   }),
 );
 
-/** Runs of earlier versions have no such file; the last line may be cut off. */
+/** A run that saw no leader may have no such file; the last line may be cut off. */
 export async function readLeaders(
   directory: string,
   say: (text: string) => void = () => {},

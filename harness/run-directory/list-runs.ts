@@ -8,6 +8,8 @@ import type { VerdictSentence } from '../api/run.ts';
 import { UsageError } from '../core/errors.ts';
 import { conclusions } from '../core/exit-codes.ts';
 import { readMany } from '../core/read-many.ts';
+import { migrateRun } from '../stored/run.ts';
+import { withReason } from '../stored/verdict-sentence.ts';
 import { explanationFile, readExplanation } from './explanation.ts';
 
 export interface RunListing extends VerdictSentence {
@@ -120,7 +122,7 @@ export async function runListing(root: string, path: string): Promise<RunListing
     return isRun === undefined ? undefined : unreadable(path, id, 'run.json is missing');
   }
   try {
-    const listing = listingOf(path, id, JSON.parse(text) as unknown);
+    const listing = listingOf(path, id, migrateRun(JSON.parse(text)));
     return listing.conclusion === 'unfinished' ? await checkedLater(listing) : listing;
   } catch (error) {
     return unreadable(path, id, (error as Error).message);
@@ -134,7 +136,9 @@ async function checkedLater(listing: RunListing): Promise<RunListing> {
       JSON.parse(await readFile(join(listing.path, 'results.json'), 'utf8')) as unknown,
     );
     const conclusion = conclusions.find((each) => each === results['verdict']);
-    return conclusion === undefined ? listing : { ...listing, conclusion, ...sentenceIn(results) };
+    return conclusion === undefined
+      ? listing
+      : { ...listing, conclusion, ...sentenceIn(withReason(results)) };
   } catch {
     return listing;
   }
@@ -164,7 +168,7 @@ function listingOf(path: string, id: string, json: unknown): RunListing {
 
 export function unreadable(path: string, id: string, why: string): RunListing {
   const nothing = { startedAt: '', workload: '', system: '', environment: '', faults: [] };
-  return { path, id, conclusion: 'unreadable', sentence: why, ...nothing };
+  return { path, id, conclusion: 'unreadable', sentence: why, reason: why, ...nothing };
 }
 
 function members(json: unknown): Readonly<Record<string, unknown>> {
@@ -176,5 +180,5 @@ function text(value: unknown): string {
 }
 
 function sentenceIn({ sentence, reason }: Readonly<Record<string, unknown>>): VerdictSentence {
-  return { sentence: text(sentence), reason: typeof reason === 'string' ? reason : undefined };
+  return { sentence: text(sentence), reason: text(reason) };
 }

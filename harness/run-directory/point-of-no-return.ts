@@ -21,7 +21,7 @@ export interface Reruns {
   readonly provenMs: number;
   /** Set if the faults suffice: the reruns from the start that showed this. The samples then lack the faults after their time. */
   readonly withAllFaults?: RerunSample;
-  /** Further reruns at the ends of a window that looked sharp, which had no part in choosing it. Absent in files of earlier versions. */
+  /** Further reruns at the ends of a window that looked sharp, which had no part in choosing it. */
   readonly confirmation?: readonly RerunSample[];
 }
 

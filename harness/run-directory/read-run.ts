@@ -9,11 +9,12 @@ import type { ExcusedEvent } from '../../checkers/excused-event.ts';
 import { type LoadedHistory, readHistoryFile } from '../../checkers/formats/read-history-file.ts';
 import { requiredGuarantees } from '../../checkers/guarantees.ts';
 import { History } from '../../checkers/history/history.ts';
+import { type Json, parseJson } from '../../checkers/json.ts';
 import type { RaftFindings } from '../../checkers/raft/check-raft.ts';
 import { objectCheckers } from '../../checkers/registry.ts';
 import { levels } from '../../checkers/transactions/levels.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming } from '../api/run.ts';
-import type { MessageCount, UnexpectedExit } from '../core/environment.ts';
+import type { MessageCount } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import type { Assertion } from '../facts/assertions.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
@@ -23,13 +24,16 @@ import type {
   ForbiddenLine,
   LaggingFollower,
   NodeReturn,
+  RecordedChecks,
   RecordedExit,
   UncheckedFollower,
 } from '../facts/recorded-facts.ts';
 import type { ServiceCount } from '../facts/tally.ts';
-import { releasedExits } from '../verdict/released/facts.ts';
-import { reasonOf } from '../verdict/verdict-sentence.ts';
+import { isOldRun, migrateRun } from '../stored/run.ts';
 import { fileInDirectory } from './file-in-directory.ts';
+
+/** Increased when a member changes its meaning or is removed. */
+export const runFormat = 2;
 
 const bandSchema = v.object({
   name: v.string(),
@@ -59,7 +63,7 @@ const planSchema = v.looseObject({
       roles: v.exactOptional(v.array(v.object({ role: v.string(), from: v.string(), to: v.string() }))),
     }),
   ),
-  additions: v.exactOptional(v.array(v.string())),
+  additions: v.array(v.string()),
   turnedOff: v.exactOptional(v.array(v.string())),
   command: v.string(),
   mutant: v.optional(v.string()),
@@ -90,21 +94,16 @@ const planSchema = v.looseObject({
             isCommand: v.exactOptional(v.literal(true)),
           }),
         ),
-        onEveryNode: v.exactOptional(v.literal(true)),
-        // Versions up to 0.3.0 wrote these two.
-        excuse: v.exactOptional(v.string()),
-        mayStayDown: v.exactOptional(v.literal(true)),
       }),
       v.object({ checker: v.literal('custom'), file: v.string(), sha256: v.optional(v.string()) }),
     ]),
   ),
 });
 
-/** What this or an earlier version has written. */
 const listOf = <T>() => v.custom<readonly T[]>(Array.isArray);
 
 const runSchema = v.object({
-  format: v.literal(1),
+  format: v.literal(runFormat),
   plan: planSchema,
   startedAt: v.string(),
   madeAt: v.exactOptional(v.string()),
@@ -119,16 +118,15 @@ const runSchema = v.object({
     v.looseObject({
       conclusion: v.string(),
       sentence: v.optional(v.string(), ''),
-      reason: v.optional(v.string()),
+      reason: v.optional(v.string(), ''),
       checklist: v.optional(listOf<ChecklistItem>()),
       excused: v.optional(listOf<ExcusedEvent>()),
     }),
   ),
-  /** The workload's checker. Earlier versions have it only in the results. */
-  checker: v.exactOptional(v.string()),
-  unexpectedExits: v.optional(listOf<UnexpectedExit>(), []),
-  /** Versions up to 0.3.0 wrote only `unexpectedExits`. */
-  exits: v.exactOptional(listOf<RecordedExit>()),
+  /** The workload's checker. */
+  checker: v.string(),
+  exits: listOf<RecordedExit>(),
+  recordedChecks: v.optional(v.custom<RecordedChecks>((given) => typeof given === 'object')),
   searchedLogLines: v.exactOptional(v.number()),
   linesAfterDiskFaults: v.exactOptional(listOf<ForbiddenLine>()),
   usedNodes: v.exactOptional(v.record(v.string(), v.array(v.string()))),
@@ -205,19 +203,17 @@ export async function readSavedRun(path: string) {
   const { history, truncated } = await readRecorded(await fileInDirectory(path, 'history.jsonl'));
   return {
     ...run,
-    exits: run.exits ?? releasedExits(run.unexpectedExits),
-    isReleased: run.exits === undefined,
     excused: verdict?.excused,
     plan: run.plan as unknown as PlanSummary,
     /** The reason for the verdict, if that was a violation. */
-    violation: verdict?.conclusion === 'violation' ? reasonOf(verdict) : undefined,
+    violation: verdict?.conclusion === 'violation' ? verdict.reason : undefined,
     /** As the run itself filled it in. */
     checklist: verdict?.checklist,
     history,
     /** The run did not complete, or the last line of its history is incomplete. */
     partial: completed !== true || truncated !== undefined,
-    /** The user stopped the run. It was checked nevertheless. Earlier versions recorded it only in the verdict. */
-    interrupted: interrupted ?? verdict?.conclusion === 'interrupted',
+    /** The user stopped the run. It was checked nevertheless. */
+    interrupted: interrupted === true,
     /** The run was not checked: it is still in progress, or its controller was killed. */
     cutOff: completed !== true && verdict === undefined,
   };
@@ -227,6 +223,12 @@ export async function readSavedRun(path: string) {
 async function readRecorded(file: string): Promise<Pick<LoadedHistory, 'history' | 'truncated'>> {
   const found = await stat(file).catch(() => undefined);
   return found?.size === 0 ? { history: History.of([]) } : readHistoryFile(file, { strict: true });
+}
+
+/** Undefined if the run has no readable results.json. */
+export async function readResultsJson(directory: string): Promise<Json | undefined> {
+  const file = await fileInDirectory(directory, 'results.json');
+  return parseJson(await readFile(file, 'utf8').catch(() => ''));
 }
 
 async function readRunJson(directory: string): Promise<v.InferOutput<typeof runSchema>> {
@@ -243,7 +245,12 @@ async function readRunJson(directory: string): Promise<v.InferOutput<typeof runS
   } catch (error) {
     throw new UsageError(`${file}: invalid JSON: ${(error as Error).message}`);
   }
-  const parsed = v.safeParse(runSchema, json);
+  if (Object(json).format > runFormat)
+    throw new UsageError(
+      `${file}: has format ${Object(json).format}, which needs a newer version of Faultline`,
+    );
+  const results = isOldRun(json) ? await readResultsJson(directory) : undefined;
+  const parsed = v.safeParse(runSchema, migrateRun(json, results));
   if (parsed.success) return parsed.output;
   const issue = parsed.issues[0];
   throw new UsageError(`${file}: ${v.getDotPath(issue) ?? 'the file'}: ${issue.message}`);

@@ -208,7 +208,7 @@ async function follow(root: string, directory: string, response: ServerResponse)
 
 /** The final check's verdict replaces the online checker's. */
 async function lastWord(root: string, directory: string): Promise<{ verdict?: string }> {
-  const listing = (await runListing(root, directory)) ?? { sentence: '' };
+  const listing = (await runListing(root, directory)) ?? { sentence: '', reason: '' };
   // The page shows the circumstances beside it.
   const { word, claim, joint, story } = sentenceParts(listing);
   return listing.sentence === '' ? {} : { verdict: word + claim + joint + story };

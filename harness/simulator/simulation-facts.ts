@@ -3,20 +3,21 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { UnpackedImage } from '../core/images/image-config.ts';
+import { migrateSimulation } from '../stored/run.ts';
 
 export const factsFile = 'simulation.json';
 
-/** The simulator's summary of a run. */
+/** The simulator's summary of a run. Once it has exited, its launcher adds the directories, the PATH and the images. */
 export interface SimulationFacts {
   /** Where the command was given. */
   readonly directory?: string;
-  /** The directory of the user's project. Absent in runs from earlier versions. */
+  /** The directory of the user's project. */
   readonly project?: string;
-  /** The version of the simulator's model. Absent in runs from earlier versions. */
-  readonly model?: number;
-  /** As in uname. Absent in runs from earlier versions, which are all from x86-64. */
-  readonly architecture?: string;
-  /** The PATH that nodes had. Absent in runs from earlier versions. */
+  /** The version of the simulator's model. */
+  readonly model: number;
+  /** As in uname. */
+  readonly architecture: string;
+  /** The PATH that nodes had. */
   readonly path?: string;
   /** The executables and shared libraries that nodes ran. */
   readonly binaries?: readonly string[];
@@ -27,8 +28,8 @@ export interface SimulationFacts {
   readonly processorFeatures?: string;
   /** Covers the nodes' calls, their messages, and what they write to files and logs. */
   readonly hash: string;
-  /** Leaves out what they write. Absent in runs from earlier versions. */
-  readonly courseHash?: string;
+  /** Leaves out what they write. */
+  readonly courseHash: string;
   readonly simulatedMs: number;
   readonly calls: number;
   /** The hash at each simulated second. */
@@ -39,18 +40,17 @@ export interface SimulationFacts {
   readonly diskCalls?: Readonly<Record<string, number>>;
   /** The machine on which a loop without calls was interrupted first. */
   readonly loopOn?: string;
-  /** When that happened. Absent in runs from earlier versions. */
+  /** When that happened. */
   readonly loopAtMs?: number;
-  /** Whether a signal ended the run, as Ctrl-C does. Absent in runs from earlier versions. */
-  readonly signaled?: boolean;
-  /** The simulated time of that signal. Absent up to version 0.7.0. */
+  /** Whether a signal ended the run, as Ctrl-C does. */
+  readonly signaled: boolean;
+  /** The simulated time of that signal. */
   readonly signaledAtNs?: number;
-  /** False if ASLR was on, which is the default in containers. Absent in runs from earlier versions. */
-  readonly fixedAddresses?: boolean;
-  /** False if namespaces were unavailable. Absent in runs from earlier versions. */
-  readonly fixedProcessNumbers?: boolean;
-  /** Absent in runs of earlier versions. */
-  readonly unsupportedCalls?: readonly UnsupportedCall[];
+  /** False if ASLR was on, which is the default in containers. */
+  readonly fixedAddresses: boolean;
+  /** False if namespaces were unavailable. */
+  readonly fixedProcessNumbers: boolean;
+  readonly unsupportedCalls: readonly UnsupportedCall[];
 }
 
 /** A system call of a node that failed because the simulator lacks it. */
@@ -67,5 +67,5 @@ export interface UnsupportedCall {
  */
 export async function readSimulationFacts(directory: string): Promise<SimulationFacts | undefined> {
   const text = await readFile(join(directory, factsFile), 'utf8').catch(() => undefined);
-  return text === undefined ? undefined : (JSON.parse(text) as SimulationFacts);
+  return text === undefined ? undefined : (migrateSimulation(JSON.parse(text)) as unknown as SimulationFacts);
 }

@@ -1,25 +1,24 @@
 // Migrates a saved finding, and a fault schedule. Pure.
 
-import { isJsonObject, type Json } from '../../checkers/json.ts';
+import { elementsOf, ifObject, type Members, membersOf, omit } from './members.ts';
 import { migrateCommand, needsFirstStartLoss } from './test-settings.ts';
 
-/** These members chose among the tests of several versions. Every test now gets the same additions and rules. */
-function withoutVersion(stored: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  const { writtenFor: _a, hasDeletes: _b, isOfRecovery: _c, durableStart: _d, ...members } = stored;
-  return members;
+/** These members chose among the tests of several versions. */
+function withoutVersion(stored: Members): Members {
+  return omit(stored, 'writtenFor', 'hasDeletes', 'isOfRecovery', 'durableStart');
 }
 
-/** Turns format 1 into format 2. Anything else is left to the schema. */
-export function migrateFinding(stored: Json): unknown {
-  if (!isJsonObject(stored) || stored['format'] !== 1) return stored;
-  const finding = { ...withoutVersion(stored), format: 2 };
-  const { test: command, faults, durableStart } = stored;
-  if (typeof command !== 'string' || !Array.isArray(faults)) return finding;
-  const flag = needsFirstStartLoss({ command, faults, durableStart }) ? ' --first-start-loss' : '';
-  return { ...finding, test: migrateCommand(command) + flag };
+/** From format 1 to format 2. */
+export function migrateFinding(stored: unknown): unknown {
+  const { format, test: command, faults, durableStart } = membersOf(stored);
+  if (format !== 1) return stored;
+  const finding = { ...withoutVersion(membersOf(stored)), format: 2 };
+  if (typeof command !== 'string') return finding;
+  const losesFirstStart = needsFirstStartLoss({ command, faults: elementsOf(faults), durableStart });
+  return { ...finding, test: migrateCommand(command) + (losesFirstStart ? ' --first-start-loss' : '') };
 }
 
-/** People write these files too, so their format number stays 1. */
-export function migrateSchedule(stored: Json): unknown {
-  return isJsonObject(stored) ? withoutVersion(stored) : stored;
+/** People write these files too, so their format stays 1. */
+export function migrateSchedule(stored: unknown): unknown {
+  return ifObject(stored, withoutVersion);
 }

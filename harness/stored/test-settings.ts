@@ -1,6 +1,7 @@
 // Migrates a test that is stored as a command, as its arguments or as a config. Pure.
 
 import { lossyFaults } from '../facts/disk-faults.ts';
+import type { Members } from './members.ts';
 import { currentMutantName } from './mutant-names.ts';
 
 /** By setting, today's name for a stored one. Each setting has a flag of the same name. */
@@ -26,13 +27,18 @@ export function migrateArgv(argv: readonly string[]): readonly string[] {
   return argv.map((word, i) => renamed(/^--(\w+)$/.exec(argv[i - 1] ?? '')?.[1] ?? '', word));
 }
 
-export function migrateConfig<Config extends object>(config: Config): Config {
+export function migrateConfig(config: Members): Members {
   const migrate = (setting: string, value: unknown): unknown => {
     if (Array.isArray(value)) return value.map((each) => migrate(setting, each));
     return typeof value === 'string' ? renamed(setting, value) : value;
   };
   const entries = Object.entries(config).map(([setting, value]) => [setting, migrate(setting, value)]);
-  return Object.fromEntries(entries) as Config;
+  return Object.fromEntries(entries);
+}
+
+/** The single key of `witness-key` was too little for what the checks of `write-once-keys` expect. */
+export function migrateAdditions(additions: unknown): unknown {
+  return Array.isArray(additions) ? additions.filter((name) => name !== 'witness-key') : additions;
 }
 
 interface RecordedTest {

@@ -35,6 +35,7 @@ import { judgeIdleReads } from './checks/judge-idle-reads.ts';
 import { judgeLargeValues, withSizes } from './checks/judge-large-values.ts';
 import { judgeLogs } from './checks/judge-logs.ts';
 import { judgeMajority } from './checks/judge-majority.ts';
+import { withRecordedRecovery } from './checks/recorded-recovery.ts';
 import { judgeRecovery, type Recovery } from './checks/recovery.ts';
 import { listedRefusals, refusalChecker, refusedCasCheck } from './checks/refused-cas.ts';
 import { withActivity } from './checks/stall-activity.ts';
@@ -54,7 +55,6 @@ import { replicationGaps } from './notes/replication-gaps.ts';
 import { uncheckedFollowers } from './notes/unchecked-followers.ts';
 import { judgeRaft } from './raft/judge-raft.ts';
 import { staleTermWarnings } from './raft/stale-terms.ts';
-import { releasedRules } from './released/facts.ts';
 import { internalChecks } from './signatures.ts';
 import { invariantChecker, invariants } from './status/invariant-checker.ts';
 import { memberComparisons } from './status/member-invariant.ts';
@@ -68,8 +68,6 @@ export interface RunChecks extends RecordedFacts {
   /** The signatures and kinds of the violations behind which the checks look for others. */
   readonly knownViolations?: readonly string[] | undefined;
   readonly isPartial: boolean;
-  /** A version up to 0.3.0 made the run. */
-  readonly isReleased?: boolean;
   /** Compute only the verdict, and skip finding out which weaker guarantees still hold. */
   readonly verdictOnly?: boolean;
   /** Absent if the system has no `status`. */
@@ -117,10 +115,10 @@ export function judgedRun(
 export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
   const { plan, checker, besides = [], statusLines, assertions, isPartial, leaderLines = [] } = checks;
   const run = judgedRun(plan, history, checks, isPartial);
-  const rules = checks.isReleased === true ? releasedRules(run, plan.checker) : undefined;
-  const recovery = judgeRecovery(run, rules);
+  const { recordedChecks: recorded = {} } = checks;
+  const recovery = withRecordedRecovery(judgeRecovery(run), recorded);
   // Only a property waits for background work. Any other checker sees a node answer with data missing, which nothing excuses.
-  const deadlineExcuse = checker.name === actions || rules ? recovery.deadline : undefined;
+  const deadlineExcuse = checker.name === actions ? recovery.deadline : undefined;
   const check = async (each: Checker) =>
     withMissingData(
       each.name,
@@ -179,7 +177,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...[...groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
   );
   const { messageCounts, control } = checks;
-  const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
+  const { costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control }) } = recorded;
   if (costs) judgements.push(asOneCheck('costs', costs, checked));
   judgements.push(...judgeControl(run, judgements));
   const described = judgements.map((each) => withSizes(withActivity(each, checks.raftFindings), run));

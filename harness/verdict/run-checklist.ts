@@ -26,7 +26,7 @@ export function withoutMutantGoal(checklist: Checklist): Checklist {
 
 export function runChecklist(ending: Ending): Checklist {
   const { plan, result } = ending;
-  const goals = plan === undefined ? [] : [...(plan.goals ?? []), ...coverageGoals(plan)];
+  const goals = plan === undefined ? [] : [...plan.goals, ...coverageGoals(plan)];
   const reported = [
     ...(result.checklist ?? asOneCheck('history', result, oneRun).items),
     ...endingItems(ending),

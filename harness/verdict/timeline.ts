@@ -29,7 +29,7 @@ export interface Lap {
   readonly keepsCrashing: boolean;
   /** It follows the quiet time. */
   readonly isLate: boolean;
-  /** How many laps, up to this one, began after the recovery timeout. Versions up to 0.7.0 did not record that. */
+  /** How many laps, up to this one, began after the recovery timeout. Absent if none did. */
   readonly sampledLaps?: number;
   /** The calls of `--background-errors`. */
   readonly background?: Tally;
@@ -127,7 +127,7 @@ export class Timeline {
   /** The laps with which a wait ended after its timeout. */
   get lastLaps(): readonly Lap[] {
     return this.#laps.flatMap(({ index, outcome: { evidence } }) =>
-      (evidence.timeoutMs ?? evidence.sampledLaps) === undefined ? [] : this.lapAt(index, Object(evidence)),
+      evidence.sampledLaps === undefined ? [] : this.lapAt(index, Object(evidence)),
     );
   }
 

@@ -1,8 +1,6 @@
 // The sentence that states the verdict of a run, a campaign or a gate. Pure.
 
 import type { Conclusion } from '../../checkers/checklist.ts';
-import type { VerdictSentence } from '../api/run.ts';
-import { reasonInReleasedSentence } from './released/verdict-sentence.ts';
 
 const verdictWords: Readonly<Record<Conclusion, string>> = {
   valid: 'VALID',
@@ -23,8 +21,4 @@ export function verdictSentence(
   const label = verdictWords[conclusion] + (mutant === undefined ? '' : ` [mutant ${mutant}]`);
   const sentence = `${label}: ${reason}${circumstances === undefined ? '' : ` (${circumstances})`}`;
   return { sentence, reason };
-}
-
-export function reasonOf({ sentence, reason }: VerdictSentence): string {
-  return reason ?? reasonInReleasedSentence(sentence);
 }

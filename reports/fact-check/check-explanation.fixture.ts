@@ -148,7 +148,13 @@ export function checkExplanations(run: TestRun, edit = (text: string): string =>
 
 /** The text as if this were the only violation, without its title and diagram. */
 function explanationOf(run: TestRun, found: Counterexample): string {
-  const verdict = { conclusion: 'violation', sentence: found.sentence, partial: false } as const;
+  const verdict = {
+    conclusion: 'violation',
+    sentence: found.sentence,
+    reason: found.sentence,
+    partial: false,
+    checklist: [],
+  } as const;
   const text = explanationText({
     ...run,
     verdict,

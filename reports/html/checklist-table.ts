@@ -25,16 +25,12 @@ const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
   run: 'Run:',
 };
 
-/** Undefined for a result of an earlier version, which has no checklist. */
-export function checklistTable(items: Checklist | undefined): Html | undefined {
-  const rows = items?.map((item) => statusRow(item, `${labels[item.kind]} ${shortened(item.name, 80)}`));
+export function checklistTable(items: Checklist): Html {
+  const rows = items.map((item) => statusRow(item, `${labels[item.kind]} ${shortened(item.name, 80)}`));
   const columns = ['Item', 'Status', 'What was seen', 'Count'];
-  return (
-    rows &&
-    statusTable('Checklist', columns, worstFirst(rows), ({ evidence }) => [
-      evidence ? evidenceText(evidence) : '',
-    ])
-  );
+  return statusTable('Checklist', columns, worstFirst(rows), ({ evidence }) => [
+    evidence ? evidenceText(evidence) : '',
+  ]);
 }
 
 /** What the run did not check, apart from the warnings in the banner. */

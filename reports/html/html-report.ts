@@ -87,7 +87,7 @@ ${guarded(() => availability(view))}`,
     {
       id: 'checks',
       title: 'Checklist',
-      body: () => checklistTable(run.verdict.checklist ?? run.result.checklist),
+      body: () => checklistTable(run.verdict.checklist),
     },
     { id: 'gaps', title: 'Gaps', body: () => gapList(run) },
     { id: 'logs', title: 'Node logs', body: () => nodeLogs(view) },

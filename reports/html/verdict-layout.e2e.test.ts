@@ -47,6 +47,8 @@ it('an unknown run is inconclusive, and its header has the reason, advice and th
   const verdict = {
     conclusion: 'unknown',
     sentence,
+    reason: 'kill was never attempted',
+    checklist: [],
     partial: false,
     advice: ['use a longer --time-limit'],
   } as const;

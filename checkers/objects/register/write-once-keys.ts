@@ -2,7 +2,6 @@
 
 import type { History } from '../../history/history.ts';
 
-/** Released versions have only this one, so scripts may know its name. */
 const firstKey = 'k0';
 /**
  * Adapters may map the digits of a key to a number, so these keys look like the rotating ones, which never get this far. The two also

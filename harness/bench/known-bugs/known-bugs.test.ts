@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
-import { validTrial } from '../../campaigns/fuzz/campaign.fixture.ts';
-import { migrateReleasedLine } from '../../campaigns/released/fuzz/trial-line.ts';
 import { goExample, goExampleFiles } from '../../templates/go-example.ts';
 import { compactionsOf } from './compactions.ts';
 import { campaigns, type ObservedFinding } from './known-bugs.ts';
@@ -58,23 +56,15 @@ it.each([
 ] as const)('a skipped %s at revision 9, with a compaction at %i, is %j', (type, compacted, issues) => {
   const current = { signature: 'watch: missed', sentence: 'any wording', event: { type, revision: '9' } };
   expect(issuesOf([compact(compacted)], { violations: [current] })).toEqual(issues);
-  const clause = `skipped the ${type} of ${type === 'put' ? '5 to ' : ''}a at revision 9 and delivered revision 13`;
-  expect(issuesOf([compact(compacted)], released('missed', clause))).toEqual(issues);
 });
 
 it.each([
-  ['delivered the delete of a at revision 4 after revision 9', ['#15271']],
-  ['reported progress to revision 4 after an event at revision 9', []],
-])('a watch of version 0.2.0 that %s is %j', (clause, issues) => {
-  expect(issuesOf([], released('unordered', clause))).toEqual(issues);
+  ['delete', ['#15271']],
+  ['progress', []],
+] as const)('a watch that delivers a %s out of order is %j', (type, issues) => {
+  const violations = [{ signature: 'watch: unordered', sentence: 'any wording', event: { type } }];
+  expect(issuesOf([], { violations, counts: { unordered: 1 } })).toEqual(issues);
 });
-
-function released(kind: string, clause: string): Partial<ObservedFinding> {
-  const { violations = [] } = migrateReleasedLine(
-    validTrial(1, { violations: [{ signature: `watch: ${kind}`, sentence: `a watch at n1 ${clause}` }] }),
-  );
-  return { violations, counts: { [kind]: 1 } };
-}
 
 it("the hashicorp-raft template links to each of the library's known bugs", () => {
   const bugs = campaigns({ sources: '', cache: '' }).flatMap(({ goTemplate, bugs }) =>

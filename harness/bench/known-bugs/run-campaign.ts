@@ -7,7 +7,6 @@ import { execa } from 'execa';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { findingLabel } from '../../campaigns/fuzz/campaign-news.ts';
 import type { TrialLine } from '../../campaigns/fuzz/trial-line.ts';
-import { migrateReleasedLine } from '../../campaigns/released/fuzz/trial-line.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { compactionsOf } from './compactions.ts';
@@ -24,7 +23,7 @@ export interface Sighting {
 export interface CampaignResult {
   readonly trials: number;
   readonly cpuMs: number;
-  /** Until the first finding was printed. Up to version 0.8.0, that happened only with its trial's line. */
+  /** Until the first finding was printed. */
   readonly printedCpuMs?: number | undefined;
   /** The first sighting of each bug, by its number. */
   readonly found: ReadonlyMap<number, Sighting>;
@@ -78,13 +77,12 @@ export async function runCampaign(
   });
   for await (const text of createInterface({ input: child.stdout })) {
     if (isDone) continue;
-    const line = migrateReleasedLine(JSON.parse(text) as TrialLine);
+    const line = JSON.parse(text) as TrialLine;
     const { seed, finding, kept: run } = line;
     sample();
     trials++;
     onTrial(line, cpuMs);
     if (finding?.kind === 'violation') {
-      printedCpuMs ??= cpuMs;
       const sighting = { seed, cpuMs, run };
       const violation = await readFinding(line);
       const shown = bugs.filter(({ matches }) => matches(violation));

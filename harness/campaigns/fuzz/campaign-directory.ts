@@ -7,6 +7,7 @@ import { copyDirectory } from '../../core/copy-directory.ts';
 import { UsageError } from '../../core/errors.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
 import { replaceJson } from '../../run-directory/series-directory.ts';
+import { migrateCampaign } from '../../stored/campaign.ts';
 import { readCauses } from '../runner/found-causes.ts';
 import { writeDocument } from '../runner/write-document.ts';
 import { type Campaign, campaignFormat, campaignShape } from './campaign.ts';
@@ -56,7 +57,7 @@ export async function readCampaign(directory: string): Promise<Campaign> {
   const format = Object(json).format as unknown;
   if (typeof format === 'number' && format > campaignFormat)
     throw new UsageError(`${path}: has format ${format}, which needs a newer version of Faultline`);
-  return shaped(json, campaignShape, path);
+  return shaped(migrateCampaign(json), campaignShape, path);
 }
 
 /** Names the run directories of a campaign. One seed can run twice: from the corpus, and as it is drawn now. */

@@ -74,11 +74,10 @@ export function campaignDifference(one: ShardIdentity, other: ShardIdentity): st
     return isMoved ? `the images ${one.image} and ${other.image}` : undefined;
   }
   const flag = Object.keys({ ...a, ...b }).find((each) => a[each] !== b[each]);
-  if (flag === undefined || one.plan.flags === undefined || other.plan.flags === undefined)
-    return 'different options, variables, adapters or versions of Faultline';
+  if (flag === undefined) return 'different options, variables, adapters or versions of Faultline';
   return [a, b].map((flags) => (flag in flags ? `--${flag} ${flags[flag]}` : `no --${flag}`)).join(' and ');
 }
 
-function comparedFlags({ flags, seeds, minTrials, shard }: CampaignPlan): NonNullable<CampaignPlan['flags']> {
+function comparedFlags({ flags, seeds, minTrials, shard }: CampaignPlan): CampaignPlan['flags'] {
   return { ...flags, seeds, 'min-trials': minTrials, ...(shard && { shard: `I/${shard.count}` }) };
 }

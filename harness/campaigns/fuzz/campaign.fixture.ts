@@ -10,6 +10,8 @@ export const plan: CampaignPlan = {
   seeds: '1..',
   minTrials: 1,
   id: 'campaign',
+  flags: {},
+  goals: [],
   space: { faults: ['kill', 'pause', 'clock'], workloads: ['register'] },
 };
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../core/defined.ts';
-import { migrateReleasedLine } from '../released/fuzz/trial-line.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
 import { concludeCampaign, representativeRun } from './campaign.ts';
 import { campaignJunit, campaignPage, campaignSummary, campaignText } from './reports/formats.fixture.ts';
@@ -93,10 +92,8 @@ describe('a campaign', () => {
       invalidTrial(1, 'stale-read', { faults: ['kill', 'pause'], unusedFaults: ['pause'] }),
       { ...unknown(2, 'no read succeeded on n1'), cause: 'lacks function read ever' },
       { ...unknown(3, 'all reads failed'), cause: 'lacks function read ever' },
-      migrateReleasedLine(
-        unknown(5, 'UNKNOWN: n1 did not recover; no read succeeded (5 operations recorded, seed 5)'),
-      ),
-      migrateReleasedLine(unknown(6, 'UNKNOWN: n3 did not recover (81 operations recorded, seed 6)')),
+      { ...unknown(5, 'n1 did not recover; no read succeeded'), cause: 'n1 did not recover' },
+      { ...unknown(6, 'n3 did not recover'), cause: 'n3 did not recover' },
       unknown(4, 'stopped at the CPU limit of 30s'),
     ]);
     expect(withoutVerdict.map(({ trials, example }) => [trials, example.sentence])).toEqual([

@@ -13,8 +13,7 @@ import {
 import { plural } from '../../../checkers/plural.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import { conclusions } from '../../core/exit-codes.ts';
-import { reasonOf, verdictSentence } from '../../verdict/verdict-sentence.ts';
-import { releasedGoals } from '../released/fuzz/campaign-plan.ts';
+import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { checklistShape, excusedMembers, extentShape } from '../runner/checklist-shape.ts';
 import { nodeLogShape } from '../runner/failed-node-log.ts';
 import { omissionShape } from '../runner/omission.ts';
@@ -24,14 +23,14 @@ import { missedOpeningShape } from './missed-opening.ts';
 import { systemTimingShape } from './system-timing.ts';
 import { campaignPlanShape } from './trial-line.ts';
 
-export const campaignFormat = 1;
+export const campaignFormat = 2;
 
 const optional = v.exactOptional;
 
 /** A trial that stands for others like it. */
 const exampleShape = v.object({
   seed: v.number(),
-  /** The parts of the opening that it ran. Absent up to version 0.8.0. */
+  /** The parts of the opening that it ran. Absent for a trial that its seed drew. */
   opening: optional(v.pipe(v.array(v.string()), v.readonly())),
   sentence: v.string(),
   /** Relative to the campaign's directory, which it cannot leave. Absent if the run was not saved. */
@@ -55,8 +54,8 @@ const findingShape = v.object({
   trials: v.number(),
   /** The faults that took effect in every one of its trials. */
   commonFaults: optional(v.array(v.string())),
-  /** By fault: in how many of its trials it took effect. Earlier versions did not write it. */
-  faults: optional(v.record(v.string(), v.number())),
+  /** By fault: in how many of its trials it took effect. */
+  faults: v.record(v.string(), v.number()),
   /** Each value of a setting under which it appeared, such as `sync=lazy`, with its first trial. */
   settings: optional(v.array(v.object({ setting: v.string(), trials: v.number(), example: exampleShape }))),
   /** Set if `expectedViolations` accepts it: until when, and why. */
@@ -96,17 +95,16 @@ export const campaignShape = v.object({
   verdict: v.object({
     conclusion: v.picklist(conclusions),
     sentence: v.string(),
-    reason: optional(v.string()),
-    /** Earlier versions did not write it. */
-    checklist: optional(checklistShape),
+    reason: v.string(),
+    checklist: checklistShape,
   }),
   /** Why a merged campaign is incomplete. */
   missing: v.array(v.string()),
   /** Remarks that do not change the verdict. */
   notes: v.array(v.string()),
-  /** Absent if it left out nothing, and in earlier versions. */
+  /** Absent if it left out nothing. */
   omissions: v.exactOptional(v.array(omissionShape)),
-  /** Absent if it had time for its whole opening, and in versions up to 0.5.0. */
+  /** Absent if it had time for its whole opening. */
   missedOpening: optional(missedOpeningShape),
   elapsedMs: v.number(),
   simulatedMs: v.number(),
@@ -116,7 +114,6 @@ export const campaignShape = v.object({
   startupCrashes: v.number(),
   /** Other trials with a violation in which no operation succeeded. */
   unservedTrials: optional(v.number()),
-  /** Trials that replaced one likely to hit a known finding. Only earlier versions did that. */
   /** Valid trials in which none of the drawn faults took effect. */
   faultFreeTrials: optional(v.number()),
   /** Faults that valid trials drew, and that took effect in no trial with a verdict. */
@@ -124,11 +121,10 @@ export const campaignShape = v.object({
   /** New findings first, each group in order of discovery. */
   findings: v.array(findingShape),
   withoutVerdict: v.array(missingVerdictShape),
-  /** Versions up to 0.3.0 did not write it. */
-  excused: optional(v.array(excusedTotalShape)),
+  excused: v.array(excusedTotalShape),
   /** By dimension and name: the number of trials with a verdict that exercised it. */
   exercised: v.record(v.string(), v.record(v.string(), v.number())),
-  /** The sum over the trials with a verdict. Absent up to version 0.7.0. */
+  /** The sum over the trials with a verdict. Absent if one of them has none. */
   extent: optional(extentShape),
   /** What its trials were scaled to. Absent for the built-in register, and if the measurement failed. */
   timing: optional(systemTimingShape),
@@ -165,7 +161,7 @@ function campaignChecklist(campaign: Counted, shown: Checklist): Checklist {
   // A store that never starts has a wrong command rather than a bug.
   if (ended === 'cannot-start' || (campaign.usageError !== undefined && campaign.trials === 0))
     return [endingItem(campaign)];
-  const named = plan.goals ?? releasedGoals(campaign);
+  const named = plan.goals;
   const wanted = shown.filter(
     (item) => item.kind !== 'target' || named.some(({ name }) => name === item.name),
   );
@@ -209,8 +205,7 @@ function trialCountItem(campaign: Counted): ChecklistItem {
 
 /** The verdict's sentence without its first word: `2 findings in 47 trials; 6 reached no verdict`. */
 export function campaignClaim(campaign: Campaign): string {
-  const { checklist } = campaign.verdict;
-  return checklist === undefined ? reasonOf(campaign.verdict) : claimOf(campaign, checklist);
+  return claimOf(campaign, campaign.verdict.checklist);
 }
 
 function claimOf(campaign: Counted, checklist: Checklist): string {
@@ -272,7 +267,7 @@ export function newFindings({ findings }: Pick<Campaign, 'findings'>): readonly 
 }
 
 /** `prefix` leads to the campaign's directory. */
-export function excusedOf({ excused = [] }: Campaign, prefix = ''): readonly ListedEvent[] {
+export function excusedOf({ excused }: Campaign, prefix = ''): readonly ListedEvent[] {
   return excused.map(({ excuse, signature, sentence, reason, count, exception, example: { run } }) => ({
     ...(exception && { exception }),
     excuse,

@@ -9,7 +9,7 @@ export const neverTookEffect = 'tried, but never took effect';
 
 /** Leaves out those that the checklist has, since the verdict names them, and those that no user can name. */
 export function ineffectiveFaultsOf({ ineffectiveFaults = [], plan, verdict }: Campaign): readonly string[] {
-  const listed = (verdict.checklist ?? []).flatMap(({ kind, name }) => (kind === 'fault' ? name : []));
+  const listed = verdict.checklist.flatMap(({ kind, name }) => (kind === 'fault' ? name : []));
   return ineffectiveFaults.filter((name) => !listed.includes(name) && !isTimedFault(name, plan));
 }
 

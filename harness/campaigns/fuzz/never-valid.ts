@@ -25,7 +25,7 @@ export function whyTooFewTrials(
 /** The trials are known once the store is measured. A shard knows only its own. */
 export function whyCampaignNeverValid(
   plan: FuzzPlan,
-  { goals = [] }: Pick<CampaignPlan, 'goals'>,
+  { goals }: Pick<CampaignPlan, 'goals'>,
   source: TrialSource,
 ): readonly string[] {
   if (plan.shard.count > 1) return [];

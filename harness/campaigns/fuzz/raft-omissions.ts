@@ -27,7 +27,7 @@ export function raftOmissions(items: Checklist): readonly Omission[] {
   const idle = raftRuleNames.filter(
     (name) => !items.some((item) => item.kind === 'rule' && item.name === name),
   );
-  // The runs of 0.7.0 did not count their cases.
+  // Runs that list no rule at all say nothing about single ones.
   if (idle.length === 0 || idle.length === raftRuleNames.length) return unreached;
   return [{ level: 'detail', kind: 'other', name: rulesText(idle), why: noCaseText }, ...unreached];
 }

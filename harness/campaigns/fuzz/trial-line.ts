@@ -3,7 +3,6 @@
 import * as v from 'valibot';
 import { defined } from '../../core/defined.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { reasonOf } from '../../verdict/verdict-sentence.ts';
 import { outcomeShape, violationShape } from '../runner/attempt.ts';
 import { extentShape, goalsShape } from '../runner/checklist-shape.ts';
 import { failedNodeLog } from '../runner/failed-node-log.ts';
@@ -15,7 +14,7 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 /** What a campaign was asked to do. */
 export const campaignPlanShape = v.object({
   system: v.string(),
-  /** The path of its adapter. Earlier versions did not write it. */
+  /** The path of its adapter. */
   adapter: optional(v.string()),
   environment: v.string(),
   mutant: optional(v.string()),
@@ -25,10 +24,10 @@ export const campaignPlanShape = v.object({
   /** Equal for the shards of one campaign. */
   id: v.string(),
   shard: optional(v.object({ index: count, count })),
-  /** The options that change its trials, by flag. Earlier versions did not write them. */
-  flags: optional(v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]))),
-  /** The faults and targets that the user named. Earlier versions did not write them. */
-  goals: optional(goalsShape),
+  /** The options that change its trials, by flag. */
+  flags: v.record(v.string(), v.union([v.string(), v.number(), v.boolean()])),
+  /** The faults and targets that the user named. */
+  goals: goalsShape,
   /** By dimension, such as `faults`: everything that trials can draw. */
   space: v.record(v.string(), v.pipe(v.array(v.string()), v.readonly())),
 });
@@ -76,7 +75,7 @@ export const trialLineShape = v.object({
   /** It has a violation, and clients ran, but none of their operations succeeded. */
   servedNothing: optional(v.boolean()),
   operations: optional(v.number()),
-  /** Absent if it left no history, and up to version 0.7.0. */
+  /** Absent if it left no history. */
   extent: optional(extentShape),
   /** When it ended, counted from the start of the campaign. */
   atMs: optional(v.number()),
@@ -92,7 +91,7 @@ export const trialLineShape = v.object({
   settings: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** By message, whether the trial covered a `sometimes` or `reachable` assertion of the store. */
   coverage: optional(v.record(v.string(), v.boolean())),
-  /** On a shard's first line. Earlier versions did not write it. */
+  /** On a shard's first line. */
   campaign: optional(campaignPlanShape),
   /** On the last line of a shard that ran to its end: how many lines it has. */
   totalTrials: optional(v.number()),
@@ -101,11 +100,8 @@ export const trialLineShape = v.object({
 export type TrialLine = Readonly<v.InferOutput<typeof trialLineShape>>;
 export type TrialViolation = Readonly<v.InferOutput<typeof trialViolationShape>>;
 
-/** A trial counts once for a finding, even if an earlier release had several signatures for it. */
 export function violationsOf({ violations = [] }: TrialLine): readonly TrialViolation[] {
-  const isSame = (a: TrialViolation, b: TrialViolation): boolean =>
-    a.signature === b.signature && (a.accepted === undefined) === (b.accepted === undefined);
-  return violations.filter((each) => violations.find((first) => isSame(first, each)) === each);
+  return violations;
 }
 
 /** Those that the configuration does not accept. */
@@ -119,7 +115,7 @@ export function missingVerdictOf({
   result,
   problems,
 }: TestRun): Pick<TrialLine, 'note' | 'cause' | 'log'> {
-  const note = reasonOf(verdict);
+  const note = verdict.reason;
   const [problem] = problems;
   if (problem !== undefined)
     return {

@@ -8,6 +8,7 @@ import { UsageError } from '../../core/errors.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
 import { locatedJson } from '../../run-directory/result-location.ts';
 import { replaceJson } from '../../run-directory/series-directory.ts';
+import { migrateGate } from '../../stored/gate.ts';
 import { campaignShape } from '../fuzz/campaign.ts';
 import { campaignKind, runsOfFindings } from '../fuzz/campaign-directory.ts';
 import { findingPictures, type RunDetails, wrongResultsOf } from '../fuzz/reports/finding-pictures.ts';
@@ -99,7 +100,7 @@ export async function readGate(directory: string): Promise<Gate> {
       isNone ? `${directory}: is not a gate directory (no ${gateFile})` : `${path}: ${message}`,
     );
   });
-  const gate: unknown = jsonOf(text, path);
+  const gate = migrateGate(jsonOf(text, path));
   shaped(gate, gateSchema, path);
   return gate as Gate;
 }

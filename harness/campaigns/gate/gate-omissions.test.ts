@@ -106,14 +106,16 @@ it('a gate without a simulator names its system first, and ends with the reason'
 it.each([gateText, gateSummary, gateJunit, gatePage])(
   'every format says what the gate left out (%#)',
   (format) => {
-    const omissions = [{ kind: 'other', name: 'your own system', why: 'no adapter is configured' }] as const;
+    const omissions = [
+      { level: 'warning', kind: 'other', name: 'your own system', why: 'no adapter is configured' },
+    ] as const;
     const verdict = concludeGate(gateOf([[testCase('a'), valid]], { omissions }), '2026-01-02');
     expect(format(verdict)).toContain('Not checked: your own system (no adapter is configured)');
   },
 );
 
 it('what the gate left out is a skipped case in JUnit', () => {
-  const omissions = [{ kind: 'fault', name: 'power', why: 'it needs <root>' }] as const;
+  const omissions = [{ level: 'warning', kind: 'fault', name: 'power', why: 'it needs <root>' }] as const;
   const xml = gateJunit(concludeGate(gateOf([[testCase('a'), valid]], { omissions }), '2026-01-02'));
   expect(xml).toMatch(/<testsuites name="faultline" tests="2" failures="0" errors="0"/);
   expect(xml).toMatch(

@@ -113,7 +113,7 @@ function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
     setting: ran.flatMap(({ settings = [] }) => settings),
   };
   const isListed = (kind: string, name: string): boolean =>
-    verdict.checklist?.some((item) => item.kind === kind && item.name === name) === true;
+    verdict.checklist.some((item) => item.kind === kind && item.name === name);
   const omitted = (['fault', 'workload', 'setting'] as const).flatMap((kind) =>
     exercisedNames(campaign, `${kind}s`, false)
       .filter((name) => !tested[kind].includes(name) && !isListed(kind, name))

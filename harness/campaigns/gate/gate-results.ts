@@ -157,7 +157,7 @@ async function gateListing(root: string, path: string): Promise<RunListing> {
       startedAt,
       conclusion: verdict?.conclusion ?? 'unfinished',
       sentence: verdict?.sentence ?? '',
-      reason: verdict?.reason,
+      reason: verdict?.reason ?? '',
       ...undecidedHeadline(gate),
       workload: all('workload'),
       system: all('system'),

@@ -1,8 +1,9 @@
 // Fixtures for gates and their test cases.
 
 import type { Conclusion } from '../../../checkers/checklist.ts';
+import { reasonInSentence } from '../../stored/verdict-sentence.ts';
 import type { Attempt } from '../runner/attempt.ts';
-import type { Gate, TestCase } from './gate.ts';
+import { type Gate, gateFormat, type TestCase } from './gate.ts';
 
 export function testCase(name: string, changes: Partial<TestCase> = {}): TestCase {
   return {
@@ -19,7 +20,8 @@ export function testCase(name: string, changes: Partial<TestCase> = {}): TestCas
 }
 
 export function attempt(conclusion: Conclusion, changes: Partial<Attempt> = {}): Attempt {
-  return { conclusion, sentence: `${conclusion} sentence`, ms: 1500, violations: [], ...changes };
+  const { sentence = `${conclusion} sentence` } = changes;
+  return { conclusion, sentence, reason: reasonInSentence(sentence), ms: 1500, violations: [], ...changes };
 }
 
 /** A gate with one attempt per test. An undefined attempt means that the test was not run. */
@@ -28,7 +30,7 @@ export function gateOf(
   changes: Partial<Gate> = {},
 ): Gate {
   return {
-    format: 1,
+    format: gateFormat,
     startedAt: '2026-01-02T03:04:05.000Z',
     cells: outcomes.map(([each]) => each),
     policy: {},

@@ -11,17 +11,17 @@ import type { Campaign } from '../fuzz/campaign.ts';
 import type { FuzzFlags } from '../fuzz/fuzz-options.ts';
 import type { Attempt } from '../runner/attempt.ts';
 import type { ExpectedViolation } from '../runner/expected-violations.ts';
-import type { StoredOmission } from '../runner/omission.ts';
+import type { Omission } from '../runner/omission.ts';
 import type { Shard } from '../runner/shard.ts';
 import type { Reproduction } from './findings/tries.ts';
 
-export const gateFormat = 1;
+export const gateFormat = 2;
 
 export interface Gate {
   readonly format: typeof gateFormat;
   /** ISO 8601. */
   readonly startedAt: string;
-  /** The project's commit. A resumed or merged gate may have several. Absent outside a git checkout, and in earlier versions. */
+  /** The project's commit. A resumed or merged gate may have several. Absent outside a git checkout. */
   readonly commits?: readonly string[];
   /** The project is Faultline's own checkout, so `commits` are also those of the built-in register. */
   readonly isOwnCheckout?: true;
@@ -39,7 +39,7 @@ export interface Gate {
   /** How the plan was adapted to this machine. */
   readonly notes?: readonly string[];
   /** What planning left out. */
-  readonly omissions?: readonly StoredOmission[];
+  readonly omissions?: readonly Omission[];
   /** Why the gate did not start: it asks for the simulator, and there is none. */
   readonly blockedBy?: string;
   /** Why some tests have no result. Absent while the gate is running, or if every test has one. */
@@ -48,7 +48,6 @@ export interface Gate {
   readonly verdict?: VerdictSentence & {
     readonly conclusion: Conclusion;
     readonly excused?: readonly ListedEvent[];
-    /** These two are absent up to version 0.7.0. */
     readonly extent?: Extent;
     readonly guarantees?: readonly Pick<StatusRow, 'name' | 'status' | 'detail' | 'evidence'>[];
   };
@@ -72,7 +71,7 @@ export interface TestCase {
   readonly warnings?: readonly string[];
   /** Why it can never be valid. */
   readonly neverValid?: readonly string[];
-  /** Absent for a saved finding, and up to version 0.7.0. */
+  /** Absent for a saved finding. */
   readonly additions?: readonly AdditionName[];
   /** The versions for the `upgrade` fault. */
   readonly upgrade?: Upgrade;

@@ -38,7 +38,7 @@ describe('mergedGate', () => {
     );
     // This shard was killed.
     expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b']))).toMatch(/^UNKNOWN/);
-    const closed = { verdict: { conclusion: 'valid', sentence: '' } } as const;
+    const closed = { verdict: { conclusion: 'valid', sentence: '', reason: '' } } as const;
     expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b'], closed))).toMatch(
       /^VALID: .* \(skipped by --budget\) \(system/,
     );

@@ -48,5 +48,5 @@ function bestResult({ environment }: TestCase, { policy }: Gate): TestResult {
   const { runsLocally, hasVirtualTime } = traitsOf(environment);
   const mayRunImage = !runsLocally || hasVirtualTime;
   const image = mayRunImage && policy.image !== undefined && { image: `sha256:${policy.image}` };
-  return { attempts: [{ conclusion: 'valid', sentence: '', ms: 0, violations: [], ...image }] };
+  return { attempts: [{ conclusion: 'valid', sentence: '', reason: '', ms: 0, violations: [], ...image }] };
 }

@@ -49,7 +49,7 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
     signal: interruption.signal,
     onNote: (_, text) => status.show(text),
     onTestEnd({ attempt }, done) {
-      const { word, claim } = sentenceParts(attempt ?? { sentence: '' });
+      const { word, claim } = sentenceParts(attempt ?? { sentence: '', reason: '' });
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
       status.print(`${String(done).padStart(digits)}/${runs}  ${word}${claim} (${seconds} s)`);
     },

@@ -132,14 +132,11 @@ function exception(
   };
 }
 
-/** Such as `2 of 3 tests`. An upper bound if an earlier version did not record which violation a test had. */
+/** Such as `2 of 3 tests`. */
 function testCountText(entry: ExpectedViolation, tests: readonly TestOutcome[]): string {
   const invalid = tests.filter(({ attempt }) => attempt?.conclusion === 'violation');
   const matching = invalid.filter(({ attempt }) => attempt?.violations.some((each) => accepts(entry, each)));
-  const unrecorded = invalid.filter(({ attempt }) => attempt?.violations.length === 0);
-  const count = countTests([...matching, ...unrecorded]);
-  const isExact = accepts(entry, undefined) || count === countTests(matching);
-  return `${isExact ? '' : 'at most '}${count} of ${plural(countTests(tests), 'test')}`;
+  return `${countTests(matching)} of ${plural(countTests(tests), 'test')}`;
 }
 
 /**

@@ -24,7 +24,7 @@ export interface TestedSystem {
   readonly campaign: Campaign | undefined;
   /** The excused events of all its attempts and trials. */
   readonly excused: readonly ListedEvent[];
-  /** The sum over its runs with a verdict. Undefined if a version up to 0.7.0 made one of them. */
+  /** The sum over its runs with a verdict. Undefined if one of them has none. */
   readonly extent: Extent | undefined;
 }
 

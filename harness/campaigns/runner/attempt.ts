@@ -38,9 +38,9 @@ export const violationShape = v.object({
 export const outcomeShape = v.object({
   conclusion: v.picklist(conclusions),
   sentence: v.string(),
-  reason: v.optional(v.string()),
+  reason: v.string(),
   violations: v.pipe(v.array(violationShape), v.readonly()),
-  /** Absent if the run did not begin, and in the results of earlier versions. */
+  /** Absent if the run did not begin. */
   checklist: optional(checklistShape),
   /** What went wrong without being a violation. */
   excused: optional(excusedShape),
@@ -66,7 +66,7 @@ export const attemptShape = v.object({
   recoveryMs: optional(v.number()),
   /** The part of `ms` that the first failover took. */
   failoverMs: optional(v.number()),
-  /** Absent up to version 0.7.0. */
+  /** Absent if the run left no history. */
   extent: optional(extentShape),
 });
 

@@ -78,12 +78,10 @@ export function acceptanceOf(
   known: readonly ExpectedViolation[],
   day: string,
 ): Acceptance {
-  // Earlier versions did not record some violations.
-  const found = violations.length === 0 ? [undefined] : violations;
   const current = known.filter(({ until }) => day <= until);
-  const missing = found.filter((each) => !current.some((entry) => accepts(entry, each)));
-  if (missing.length === 0) {
-    const used = current.filter((entry) => found.some((each) => accepts(entry, each)));
+  const missing = violations.filter((each) => !current.some((entry) => accepts(entry, each)));
+  if (violations.length > 0 && missing.length === 0) {
+    const used = current.filter((entry) => violations.some((each) => accepts(entry, each)));
     return { isAccepted: true, note: [...new Set(used.map(acceptanceNote))].join('; ') };
   }
   const past = known.find((entry) => day > entry.until && missing.some((each) => accepts(entry, each)));
@@ -93,7 +91,7 @@ export function acceptanceOf(
   if (entry === undefined) return { isAccepted: false };
   const { reason, until, kind: _kind, signature, ...about } = entry;
   const nameOf = (each: Violation) => (signature === undefined ? (each.shape ?? 'other') : signatureOf(each));
-  const others = [...new Set(missing.filter((each) => each !== undefined).map(nameOf))];
+  const others = [...new Set(missing.map(nameOf))];
   return {
     isAccepted: false,
     note: `the expected violation "${reason}" does not cover ${others.join(', ') || 'this kind of violation'}`,
@@ -120,12 +118,8 @@ export function acceptanceNote({ until, reason }: ExpectedViolation): string {
   return `accepted until ${until}: ${reason}`;
 }
 
-/** Compares only the kind and the signature. `violation` is undefined if an earlier version did not record it. */
-export function accepts(
-  { kind, signature }: ExpectedViolation,
-  violation: ViolationName | undefined,
-): boolean {
-  if (violation === undefined) return kind === undefined && signature === undefined;
+/** Compares only the kind and the signature. */
+export function accepts({ kind, signature }: ExpectedViolation, violation: ViolationName): boolean {
   const { shape = 'other' } = violation;
   if (signature !== undefined && !hasSignature(violation, signature)) return false;
   if (kind === undefined) return signature !== undefined || oldValues.includes(shape);

@@ -3,12 +3,11 @@
 import * as v from 'valibot';
 import type { Conclusion } from '../../../checkers/checklist.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { levelOfGap, type Remark, type RemarkLevel, remarkLevels } from '../../../checkers/remark.ts';
+import { levelOfGap, type Remark, remarkLevels } from '../../../checkers/remark.ts';
 import { groupBy } from '../../core/group-by.ts';
 
 export const omissionShape = v.object({
-  /** Absent up to version 0.8.0. Such an omission counts as a warning. */
-  level: v.exactOptional(v.picklist(remarkLevels)),
+  level: v.picklist(remarkLevels),
   kind: v.picklist(['fault', 'workload', 'setting', 'simulation', 'other']),
   /** For `simulation`: what ran in real time instead, such as `fuzzing`. For `other`: a phrase, such as `fuzzing with --rate`. */
   name: v.string(),
@@ -17,16 +16,14 @@ export const omissionShape = v.object({
   isOfMachine: v.exactOptional(v.literal(true)),
 });
 
-export type StoredOmission = Readonly<v.InferOutput<typeof omissionShape>>;
-export type Omission = StoredOmission & { readonly level: RemarkLevel };
+export type Omission = Readonly<v.InferOutput<typeof omissionShape>>;
 
-export function distinctOmissions(stored: readonly StoredOmission[]): readonly Omission[] {
-  const omissions = stored.map((each): Omission => ({ level: 'warning', ...each }));
+export function distinctOmissions(omissions: readonly Omission[]): readonly Omission[] {
   return [...new Map(omissions.map((each) => [`${each.kind} ${each.name}`, each])).values()];
 }
 
 /** Such as `the faults freeze and power, or fuzzing in the simulator`. */
-export function omissionsText(omissions: readonly StoredOmission[]): string {
+export function omissionsText(omissions: readonly Omission[]): string {
   const phrases = omissionShape.entries.kind.options.flatMap((kind) => {
     const names = omissions.filter((each) => each.kind === kind).map(({ name }) => name);
     if (names.length === 0) return [];
@@ -40,7 +37,7 @@ export function omissionsText(omissions: readonly StoredOmission[]): string {
 
 /** One entry for all that have the same reason. */
 export function omissionsByReason(
-  omissions: readonly StoredOmission[],
+  omissions: readonly Omission[],
 ): readonly { readonly what: string; readonly why: string; readonly isPhrase: boolean }[] {
   const reasons = [...new Set(omissions.map(({ why }) => why))];
   return reasons.map((why) => {

@@ -11,6 +11,7 @@ import { earlyExitIn } from '../../core/process/exit-guard.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { jobsForAllCores } from '../../core/workers/concurrently.ts';
 import { type TaskOutcome, WorkerPool } from '../../core/workers/worker-pool.ts';
+import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { type Attempt, attemptOf, failedAttempt } from './attempt.ts';
 import { usageMessageIn } from './usage-message.ts';
 
@@ -71,7 +72,13 @@ export class TestRunner implements AsyncDisposable {
       run && (await readFile(join(directory, run.name, 'results.json'), 'utf8').catch(() => undefined));
     if (run !== undefined && results !== undefined) return attemptOf(results, `${test.name}/${run.name}`, ms);
     // A test can end before it handles signals.
-    if (signal.aborted) return { conclusion: 'interrupted', sentence: 'INTERRUPTED', ms, violations: [] };
+    if (signal.aborted)
+      return {
+        conclusion: 'interrupted',
+        ...verdictSentence('interrupted', 'stopped early'),
+        ms,
+        violations: [],
+      };
     if ('result' in outcome && outcome.result === exitCodes.usage) {
       const lines = (await readFile(join(directory, 'output.txt'), 'utf8').catch(() => '')).split('\n');
       const usageError = lines.map(usageMessageIn).findLast((message) => message !== undefined);

@@ -14,6 +14,6 @@ export function figuresOf<T>(
 }
 
 /** A label shared by rounds that are similar enough to form one figure. */
-export function kindOfRound({ fault, hitLeader, hitMajority = false }: Round): string {
+export function kindOfRound({ fault, hitLeader, hitMajority }: Round): string {
   return `${fault}, ${hitMajority ? 'most nodes' : hitLeader ? 'with the leader' : 'followers only'}`;
 }

@@ -45,7 +45,7 @@ it('a store that serves again only after a second restart has not recovered from
   const bands = [{ name: 'kill', from: ['kill'], to: ['start'], colour: '' }];
   const rounds = measureRounds(history, { nodes: ['n3'], bands, leaders: [] });
   expect(rounds.map(({ repair: heal }) => heal.allServedMs)).toEqual([undefined, 1_100]);
-  const result = { name: 'recovery-kill', conclusion: 'valid', sentence: '', rounds } as const;
+  const result = { name: 'recovery-kill', conclusion: 'valid', sentence: '', reason: '', rounds } as const;
   const { standing, plot } = recovery.assess([result]);
   expect(standing).toBe('broken');
   // The worst value, not a missing one.

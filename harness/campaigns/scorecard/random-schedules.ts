@@ -5,7 +5,7 @@ import type { Mutant } from '../../../cluster/built-in/mutants/mutant.ts';
 import { findingsOfMutant } from '../fuzz/register/trial/findings-of-mutant.ts';
 import { type Finding, type FindingKind, runTrial } from '../fuzz/register/trial/run-trial.ts';
 import { drawTrial } from '../fuzz/register/trial/trial.ts';
-import type { ExperimentResult, Setting } from './scorecard.ts';
+import { type ExperimentResult, resultWithoutRun, type Setting } from './scorecard.ts';
 
 export interface RandomSchedules {
   readonly count: number;
@@ -25,13 +25,13 @@ export async function runSchedules(
 ): Promise<ExperimentResult> {
   const bug = mutant === undefined ? undefined : mutantNamed(mutant);
   for (let next = seed; next < seed + count; next++) {
-    if (signal.aborted) return { name, conclusion: 'interrupted', sentence: 'interrupted', rounds: [] };
+    if (signal.aborted) return resultWithoutRun(name, 'interrupted', 'interrupted');
     const finding = (await findingsIn(next, bug)).find(({ kind }) => breaks.includes(kind));
     if (finding === undefined) continue;
     const repeat = `faultline fuzz --seeds ${next}${bug === undefined ? '' : ` --mutant ${bug.name}`}`;
-    return { name, conclusion: 'violation', sentence: `${finding.summary} (${repeat})`, rounds: [] };
+    return resultWithoutRun(name, 'violation', `${finding.summary} (${repeat})`);
   }
-  return { name, conclusion: 'valid', sentence: `no findings in ${count} random schedules`, rounds: [] };
+  return resultWithoutRun(name, 'valid', `no findings in ${count} random schedules`);
 }
 
 function findingsIn(seed: number, mutant: Mutant | undefined): Promise<readonly Finding[]> {

@@ -19,7 +19,7 @@ import { faultRounds, totalDurationMs } from './fault-rounds.ts';
 import { loadScript, loadWorkload, measureLoad, threadsOf } from './load.ts';
 import { measureRounds } from './measure-rounds.ts';
 import { runSchedules } from './random-schedules.ts';
-import type { Experiment, ExperimentResult, Setting } from './scorecard.ts';
+import { type Experiment, type ExperimentResult, resultWithoutRun, type Setting } from './scorecard.ts';
 
 const WARM_UP_MS = 3_000;
 /** A cluster with no leader this long after the last heal has not recovered. Some systems wait 30 s after a long pause. */
@@ -49,7 +49,7 @@ export async function runExperiment(
     plan = await planOf(experiment, setting, options.directory);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return refused(experiment.name, withoutFlags(error.message));
+    return resultWithoutRun(experiment.name, 'refused', withoutFlags(error.message));
   }
   const isSimulated = traitsOf(plan.environment.name).hasVirtualTime;
   const stopWatchingCpu = experiment.load === undefined || isSimulated ? undefined : watchCpuUsage();
@@ -61,7 +61,7 @@ export async function runExperiment(
   const tooBusy = experiment.load === undefined && !isSimulated ? overload() : undefined;
   // Some environments find out only at run time that they cannot inject the fault.
   const impossible = run.problems.find(({ stage }) => stage === 'faults');
-  if (impossible !== undefined) return refused(experiment.name, impossible.message);
+  if (impossible !== undefined) return resultWithoutRun(experiment.name, 'refused', impossible.message);
   await writeReports(run, directory, options.say);
   const { leaders } = await readWatchedNodes(run, directory.path, options.say);
   const { nodes, faults: bands } = run.plan;
@@ -84,10 +84,6 @@ function elementsIn({ result }: TestRun): Pick<ExperimentResult, 'elements'> {
   return elements === undefined || lost === undefined ? {} : { elements: { acknowledged: elements, lost } };
 }
 
-function refused(name: string, sentence: string): ExperimentResult {
-  return { name, conclusion: 'refused', sentence, rounds: [] };
-}
-
 /** Removes advice about flags from the message, since a reader of the page cannot act on it. */
 export function withoutFlags(message: string): string {
   return message
@@ -98,11 +94,11 @@ export function withoutFlags(message: string): string {
 
 /** A mutant breaks only some guarantees, so a run that does not expose its bug counts as valid here. */
 function verdictOf({ verdict }: TestRun): Pick<ExperimentResult, 'conclusion' | 'sentence' | 'reason'> {
-  const { sentence, reason, checklist = [] } = verdict;
+  const { sentence, reason, checklist } = verdict;
   const conclusion = conclusionOf(withoutMutantGoal(checklist));
-  return conclusion === verdict.conclusion
-    ? { conclusion, sentence, reason }
-    : { conclusion, sentence: 'the injected bug has no effect in this experiment' };
+  if (conclusion === verdict.conclusion) return { conclusion, sentence, reason };
+  const harmless = 'the injected bug has no effect in this experiment';
+  return { conclusion, sentence: harmless, reason: harmless };
 }
 
 /** Throws UsageError. */

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { replaceFile, replaceJson } from '../../run-directory/series-directory.ts';
+import { migrateScorecard } from '../../stored/scorecard.ts';
 import { orderExperiments } from './experiment-order.ts';
 import { guarantees } from './guarantees/registry.ts';
 import { type ExperimentOptions, runExperiment } from './run-experiment.ts';
@@ -83,7 +84,7 @@ export function readScorecard(directory: string): Scorecard {
   const path = join(directory, file);
   let parsed: Partial<Scorecard>;
   try {
-    parsed = JSON.parse(readFileSync(path, 'utf8')) as Partial<Scorecard>;
+    parsed = migrateScorecard(JSON.parse(readFileSync(path, 'utf8'))) as Partial<Scorecard>;
   } catch (error) {
     throw new UsageError(`${path}: is not a scorecard (${(error as Error).message})`);
   }

@@ -4,7 +4,13 @@ import type { Scorecard } from './scorecard.ts';
 import { scorecardPage } from './scorecard-page.ts';
 
 it('the page has each result and each run once, without a pass for a run that its report leaves undecided', () => {
-  const run = { name: 'recovery-kill', conclusion: 'valid', sentence: 'VALID: 12 keys', rounds: [] } as const;
+  const run = {
+    name: 'recovery-kill',
+    conclusion: 'valid',
+    sentence: 'VALID: 12 keys',
+    reason: '12 keys',
+    rounds: [],
+  } as const;
   const row = { standing: 'held', results: [run] } as const;
   const scorecard: Scorecard = {
     format: 1,

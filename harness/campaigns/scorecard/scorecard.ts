@@ -57,6 +57,14 @@ export interface ExperimentResult extends Pick<RunOutcome, 'sentence' | 'reason'
   readonly elements?: { readonly acknowledged: number; readonly lost: number };
 }
 
+export function resultWithoutRun(
+  name: string,
+  conclusion: ExperimentResult['conclusion'],
+  sentence: string,
+): ExperimentResult {
+  return { name, conclusion, sentence, reason: sentence, rounds: [] };
+}
+
 /** The impact of one fault on clients. Times are in milliseconds. */
 export interface Round {
   readonly fault: string;
@@ -66,8 +74,8 @@ export interface Round {
   readonly hasMajority: boolean;
   /** Whether a leader was among the nodes that the fault hit. */
   readonly hitLeader: boolean;
-  /** Whether the fault hit a majority of the nodes; absent in scorecards from earlier versions. */
-  readonly hitMajority?: boolean;
+  /** Whether the fault hit a majority of the nodes. */
+  readonly hitMajority: boolean;
   /** Successful operations on the other nodes, before and during the fault. */
   readonly healthy: Speed;
   readonly faulty: Speed;

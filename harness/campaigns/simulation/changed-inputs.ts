@@ -27,14 +27,12 @@ export async function changedInputs(before: string, after: string): Promise<read
 function changedFacts(old: SimulationFacts, now: SimulationFacts): readonly string[] {
   const changes = [
     old.model !== now.model &&
-      `the simulator's model (version ${old.model ?? 1}, now ${now.model}), so the seed means another run`,
+      `the simulator's model (version ${old.model}, now ${now.model}), so the seed means another run`,
     old.processorFeatures !== now.processorFeatures &&
       `the CPU's features (recorded on ${old.processor}, now ${now.processor})`,
     old.path !== undefined && old.path !== now.path && `PATH (recorded with ${old.path})`,
-    old.fixedProcessNumbers === true && now.fixedProcessNumbers === false && 'the PIDs (no namespaces here)',
-    old.fixedProcessNumbers === false &&
-      now.fixedProcessNumbers === true &&
-      'the PIDs (recorded without namespaces)',
+    old.fixedProcessNumbers && !now.fixedProcessNumbers && 'the PIDs (no namespaces here)',
+    !old.fixedProcessNumbers && now.fixedProcessNumbers && 'the PIDs (recorded without namespaces)',
   ];
   return changes.filter((change) => change !== false);
 }

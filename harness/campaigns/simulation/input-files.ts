@@ -80,8 +80,7 @@ export async function changedFiles(before: PlacedRun, after: PlacedRun): Promise
 
 /** Where the file may be now. One outside the project has either moved with it, or stayed. */
 function placesOf(file: string, before: PlacedRun, after: PlacedRun): readonly string[] {
-  const [from = '.', to = '.'] =
-    before.project === undefined ? [before.directory, after.directory] : [before.project, after.project];
+  const [from = '.', to = '.'] = [before.project, after.project];
   const inner = relative(from, file);
   return inner.startsWith('..') ? [resolve(to, inner), file] : [resolve(to, inner)];
 }

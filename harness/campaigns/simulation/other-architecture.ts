@@ -7,7 +7,7 @@ import { readSimulationFacts } from '../../simulator/simulation-facts.ts';
 export async function otherArchitecture(runDirectory: string): Promise<string | undefined> {
   const facts = await readSimulationFacts(runDirectory);
   if (facts === undefined) return undefined;
-  const [recorded, local] = [facts.architecture ?? 'x64', process.arch].map((name) => {
+  const [recorded, local] = [facts.architecture, process.arch].map((name) => {
     const architecture = architectureNamed(name);
     return architecture === undefined ? name : architectureText(architecture);
   });

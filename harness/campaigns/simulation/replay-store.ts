@@ -134,7 +134,7 @@ function disturbancesOf(name: string, facts: SimulationFacts): readonly string[]
   return [
     facts.loopOn !== undefined &&
       `In the ${name}, a loop on ${facts.loopOn} was interrupted after 10 s of real time.`,
-    facts.signaled === true && `The ${name} was stopped by Ctrl-C, a signal or a CPU limit.`,
-    facts.fixedAddresses === false && `The ${name} had random memory addresses.`,
+    facts.signaled && `The ${name} was stopped by Ctrl-C, a signal or a CPU limit.`,
+    !facts.fixedAddresses && `The ${name} had random memory addresses.`,
   ].filter((line) => line !== false);
 }

@@ -10,6 +10,7 @@ import { exitCodeOf, exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { rememberStart } from '../../core/started-here.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
+import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { identityOf } from '../../plan/config/test-of-run.ts';
 import { faultFileText, recordedFaults } from '../../plan/faults/recorded-faults.ts';
@@ -38,6 +39,8 @@ import { recordedSetup } from '../../simulator/recorded-setup.ts';
 import type { SimulationFacts } from '../../simulator/simulation-facts.ts';
 import { type Activity, readActivity } from '../../terminal/activity-file.ts';
 import { controlRunLabel } from '../../terminal/run-status.ts';
+import { judgedRun } from '../../verdict/check-run.ts';
+import { crashesOf } from '../../verdict/checks/crashes.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';
 import { recordInputs } from './input-files.ts';
 import { simulateControl } from './simulated-control.ts';
@@ -171,22 +174,21 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
     isolationAdvice(ended.facts ?? {}),
   ].filter((note) => note !== undefined);
   const real = await provenance();
-  changeRun(runDirectory, ({ versions, notes = [], problems, unexpectedExits = [] }) => ({
+  const caveat =
+    unsupported.length === 0 ? undefined : crashCaveat(await crashesIn(runDirectory), unsupported);
+  changeRun(runDirectory, ({ versions, notes = [], problems }) => ({
     madeAt: new Date().toISOString(),
     versions: { ...real, ...versions, ...(images.length > 0 && imageVersions(images, roles !== undefined)) },
     ...(added.length > 0 && { notes: [...notes, ...added] }),
     ...(ended.facts?.repeatable === false && { mayNotRepeat: true }),
-    crashCaveat: crashCaveat(unexpectedExits, unsupported),
+    crashCaveat: caveat,
     problems:
       hasFailed || hasBug
         ? [problem]
         : problems?.map((each) => withAdapterOutput(withUnsupportedCalls(each, unsupported), runDirectory)),
   }));
-  const { commandWords = [], crashCaveat: caveat } = JSON.parse(
-    readFileSync(join(runDirectory, 'run.json'), 'utf8'),
-  ) as {
+  const { commandWords = [] } = JSON.parse(readFileSync(join(runDirectory, 'run.json'), 'utf8')) as {
     readonly commandWords?: readonly string[];
-    readonly crashCaveat?: string;
   };
   if (caveat !== undefined) await renewVerdict(runDirectory);
   // An image's digest covers its binaries, whose paths mean nothing on this machine.
@@ -199,6 +201,11 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
   });
   if (faults) writeFileSync(join(runDirectory, replayedFaultsFile), faults);
   return { ...ended, folder: runDirectory, ...(programs && { programs }) };
+}
+
+async function crashesIn(directory: string): Promise<readonly RecordedExit[]> {
+  const saved = await readSavedRun(directory);
+  return crashesOf(judgedRun(saved.plan, saved.history, saved, saved.partial));
 }
 
 /** The test with its paths, which are relative to `given`, as they are written in `directory`. */
@@ -244,8 +251,7 @@ export function confirmationMs({ checkTimeoutMs }: TestPlan): number {
   return Math.max(checkTimeoutMs, settings.checkTimeoutMs.default);
 }
 
-type SavedMembers = Pick<TestRun, 'versions' | 'notes'> &
-  Partial<Pick<TestRun, 'problems'>> & { readonly unexpectedExits?: readonly { readonly node: string }[] };
+type SavedMembers = Pick<TestRun, 'versions' | 'notes'> & Partial<Pick<TestRun, 'problems'>>;
 
 /** Replaces members of the run's description. */
 export function changeRun(directory: string, members: (run: SavedMembers) => object): void {

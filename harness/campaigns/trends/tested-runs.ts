@@ -9,7 +9,7 @@ import { listGateRuns, listRuns, type RunListing } from '../../run-directory/lis
 
 const named = v.looseObject({ name: v.string() });
 
-/** Earlier versions of Faultline did not write the optional fields. */
+/** The members of results.json that a trend uses. */
 const resultsSchema = v.looseObject({
   plan: v.looseObject({
     nodes: v.array(v.string()),

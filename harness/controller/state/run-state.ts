@@ -29,9 +29,10 @@ import { saveComposeRecord } from '../../run-directory/compose-record.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { provenance } from '../../run-directory/provenance.ts';
 import { raftEvidenceOf } from '../../run-directory/raft/raft-evidence.ts';
+import { runFormat } from '../../run-directory/read-run.ts';
 import type { RunKeeper } from '../../run-directory/run-directory.ts';
 import { judgedRun } from '../../verdict/check-run.ts';
-import { crashesOf, plainExit } from '../../verdict/checks/crashes.ts';
+import { crashesOf } from '../../verdict/checks/crashes.ts';
 import { conclude } from '../../verdict/conclude.ts';
 import type { Verdict } from '../../verdict/ending.ts';
 import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
@@ -397,12 +398,11 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   #write(more: object): void {
     try {
       this.directory.writeRun({
-        format: 1,
+        format: runFormat,
         plan: this.#plan.summary,
         checker: this.#plan.checker.name,
         ...this.#dates,
         versions: this.#versions,
-        unexpectedExits: this.crashes.map(plainExit),
         ...this.facts,
         ...more,
       });

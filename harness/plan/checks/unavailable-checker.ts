@@ -1,13 +1,12 @@
 // Rebuilds a run's checker from its saved data. A custom checker that only the original code can create is not rebuilt. In
 // that case the recorded result is kept, and the run is never reported as valid without it.
 
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Checker, CheckResult } from '../../../checkers/checker.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { modelNamed } from '../../../checkers/objects/registry.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
-import type { SavedRun } from '../../run-directory/read-run.ts';
+import { readResultsJson, type SavedRun } from '../../run-directory/read-run.ts';
 import type { Verdict } from '../../verdict/ending.ts';
 import { whyNotRunAgain } from '../user-files/custom-checker.ts';
 
@@ -26,11 +25,9 @@ type RecordedResult = Pick<CheckResult, 'validity' | 'summary'> & { readonly [me
 /** Undefined if the run's checker can be rebuilt. */
 export async function unavailableCheckerOf(
   directory: string,
-  { checker, plan }: Pick<SavedRun, 'checker' | 'plan'>,
+  { checker: name, plan }: Pick<SavedRun, 'checker' | 'plan'>,
 ): Promise<UnavailableChecker | undefined> {
-  const [recordedName, said] = await recordedPart(directory);
-  // Runs of earlier versions name their checker in results.json only.
-  const name = checker ?? recordedName ?? 'linearizable';
+  const said = await recordedPart(directory);
   const spec = plan.checker;
   if (spec?.checker === 'custom' && name === spec.checker) {
     const refusal = whyNotRunAgain(spec);
@@ -90,21 +87,14 @@ export function checkerCommand(directory: string, file: string): string {
 }
 
 /** The first part belongs to the workload's checker. */
-async function recordedPart(directory: string): Promise<readonly [name?: string, said?: RecordedResult]> {
-  try {
-    const results = JSON.parse(await readFile(join(directory, 'results.json'), 'utf8')) as Json;
-    const parts = Object.entries(member(member(results, 'result'), 'parts') ?? {}) as [string, Json][];
-    const [first] = parts;
-    if (first === undefined) return [];
-    // Reports written since keep it here.
-    const said = member(member(first[1], 'details'), 'recorded') ?? first[1];
-    const isResult =
-      typeof member(said, 'validity') === 'string' && typeof member(said, 'summary') === 'string';
-    return isResult ? [first[0], said as RecordedResult] : [first[0]];
-  } catch {
-    // Missing or damaged: the reports can be written again.
-    return [];
-  }
+async function recordedPart(directory: string): Promise<RecordedResult | undefined> {
+  const parts = member(member(await readResultsJson(directory), 'result'), 'parts');
+  const [first] = Object.values(parts ?? {}) as readonly Json[];
+  // Reports written since keep it here.
+  const said = member(member(first, 'details'), 'recorded') ?? first;
+  const isResult =
+    typeof member(said, 'validity') === 'string' && typeof member(said, 'summary') === 'string';
+  return isResult ? (said as RecordedResult) : undefined;
 }
 
 function member(value: Json | undefined, name: string): Json | undefined {

@@ -1,11 +1,10 @@
 // Parses JSON from a user's file.
 
 import * as v from 'valibot';
-import type { Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
 
 /** Throws UsageError that names the file. */
-export function jsonOf(text: string, path: string): Json {
+export function jsonOf(text: string, path: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {

@@ -61,7 +61,7 @@ export async function recordedFaults(path: string): Promise<RecordedFaults> {
   if (found.isFile()) return { recording: await readFaultFile(path) };
   const { plan, history } = await readSavedRun(path);
   const recording = faultRecording(plan, history);
-  const isSimulatedStore = (await readSimulationFacts(path))?.model !== undefined;
+  const isSimulatedStore = (await readSimulationFacts(path)) !== undefined;
   const exactConfig = (config: TestConfig) => withExactFaults(config, plan, history);
   if (recording.calls.length > 0) return { recording, plan, ...(isSimulatedStore && { exactConfig }) };
   throw new UsageError(`--faults ${path}: no fault took effect in this run`);

@@ -79,7 +79,7 @@ function crashResult(
   };
 }
 
-/** The members that `unexpectedExits` in run.json and the details in results.json have. */
-export function plainExit({ node, code, signal, lastWords, time }: UnexpectedExit) {
+/** The members that the details in results.json have. */
+function plainExit({ node, code, signal, lastWords, time }: UnexpectedExit) {
   return { node, code, signal, lastWords, ...defined({ time }) };
 }

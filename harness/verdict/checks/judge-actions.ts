@@ -9,7 +9,6 @@ import type { JudgedRun } from '../excuses/excuse.ts';
 import { excuseEndFailure } from '../excuses/excuses.ts';
 import { excusedEvent, itemOfFailure, type Judgement, withOpenItems } from '../judgement.ts';
 import { unconnectedPrograms } from '../notes/unconnected-programs.ts';
-import { predatesControls } from '../released/facts.ts';
 import { withOpenCalls } from './step-errors.ts';
 
 /** `hasDeadlineExcuse`: something else already excuses all missed deadlines. */
@@ -20,12 +19,12 @@ export async function judgeActions(
   judge: (checker: Checker) => Promise<Judgement>,
 ): Promise<Judgement> {
   const { plan, timeline } = run;
+  const recorded = run.recordedChecks?.actions;
+  if (recorded) return judge({ name: spec.checker, check: async () => recorded });
   // A user who has chosen the quiet time claims that the properties outlast it.
   const mayExcuse = ({ kind }: Doubt): boolean =>
-    kind === 'deadline'
-      ? plan.lapCalls !== undefined && !hasDeadlineExcuse
-      : kind !== 'relapse' || plan.isQuietTimeDefault === true;
-  const doubts = (predatesControls(plan) ? [] : doubtsOf(timeline.history, spec))
+    kind === 'deadline' ? !hasDeadlineExcuse : kind !== 'relapse' || plan.isQuietTimeDefault === true;
+  const doubts = doubtsOf(timeline.history, spec)
     .filter(mayExcuse)
     .map((doubt) => ({
       ...doubt,

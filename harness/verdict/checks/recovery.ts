@@ -27,8 +27,6 @@ import { errorKind, isAnswer, isReply } from '../laps/call-errors.ts';
 import { shortfallOf, stalledWrite } from '../laps/compare-laps.ts';
 import { callsBetween, writesAmong } from '../laps/ended-calls.ts';
 import { isOpen, type Loss, lostSignature } from '../laps/lost-services.ts';
-import { recordedFailures } from '../released/facts.ts';
-import { lostByMargins } from '../released/lap-margins.ts';
 import type { Lap } from '../timeline.ts';
 import { staleReplicasOf } from './stale-replicas.ts';
 
@@ -43,10 +41,6 @@ export type NodesDetails = {
 };
 
 export const nodeGoal = (name: string): Goal => ({ kind: 'node', name });
-
-/** Rules on an outage of the whole cluster, of one node, or on a missed deadline. */
-export type OutageRules = (outage: Outage, subject: Subject) => Ruling | undefined;
-type Subject = 'cluster' | 'deadline' | NodeReturn;
 
 export interface Recovery {
   /** Present if no node accepted a write. */
@@ -77,16 +71,15 @@ const hang = { kind: 'hang', signature: '' } as const;
 /** What was wrong when the time was up, before any excuse. */
 export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: readonly LostService[] } {
   const { plan, timeline } = run;
-  const recorded = recordedFailures(timeline);
   const laps = timeline.lastLaps.map((lap) => ({ lap, stall: stalledWrite(lap, plan, timeline) }));
-  const lost = [...recorded.lost, ...laps.flatMap((each) => (each.stall ? [] : lostIn(each.lap, run)))];
+  const lost = laps.flatMap((each) => (each.stall ? [] : shortfallOf(each.lap, plan, timeline).lost));
   const { lap, stall: lastWrite } = laps.find(({ stall }) => stall !== undefined) ?? {};
-  const stall = stallFailure(lap ? stallEvidence(lap, run) : recorded.stall, lastWrite?.error, run);
+  const stall = stallFailure(lap && stallEvidence(lap, run), lastWrite?.error, run);
   const later = callsBetween(timeline.history, plan, laps.at(-1)?.lap.to ?? Infinity, Infinity).filter(
     isAnswer,
   );
   const nodes = lost.map((each) => ({
-    ...nodeFailure(each, run),
+    ...nodeFailure(each),
     hasServedLater:
       each.partial === undefined && later.some(({ node, f }) => node === each.node && f === each.f),
   }));
@@ -103,12 +96,6 @@ export function finalStall({ plan, timeline }: JudgedRun): ActivityScope | undef
   return (
     lap && { nodes: plan.nodes, from: timeline.recoveringSince(lap, true), to: timeline.history.time(lap.to) }
   );
-}
-
-function lostIn(lap: Lap, { plan, timeline }: JudgedRun): readonly Loss[] {
-  return lap.sampledLaps === undefined
-    ? lostByMargins(lap, plan, timeline)
-    : shortfallOf(lap, plan, timeline).lost;
 }
 
 function staleFailures(run: JudgedRun): readonly Failure[] {
@@ -184,22 +171,22 @@ function stallFailure(evidence: StallEvidence | undefined, error: Op['error'], r
   const { timeoutMs, attempts, isRelapse, untried } = evidence;
   const since = isRelapse ? 'the last successful one, with all faults healed' : 'all faults were healed';
   const detail = `did not recover: ${plural(attempts, 'write')} attempted in the ${timeoutMs / 1000} s after ${since}, and none succeeded`;
-  return [{ ...outageFailure(error, run), untried, evidence, detail }];
+  return [{ ...outageFailure(error), untried, evidence, detail }];
 }
 
-/** Only a system that still replies may be at a limit, such as a quota. Runs without laps had no control run for that. */
-function outageFailure(error: Op['error'], { plan }: JudgedRun): EndFailure {
-  if (error === undefined || plan.lapCalls === undefined || !isReply({ error })) return hang;
+/** Only a system that still replies may be at a limit, such as a quota. */
+function outageFailure(error: Op['error']): EndFailure {
+  if (error === undefined || !isReply({ error })) return hang;
   return { kind: 'outage', signature: `all calls fail: ${errorKind({ error })}` };
 }
 
-function nodeFailure(lost: Loss, run: JudgedRun): Failure {
+function nodeFailure(lost: Loss): Failure {
   const { node, f, error, partial, isLate, refusal, rises } = lost;
   const calls = partial === undefined ? 'these calls' : `${partial.failures} of ${partial.calls} such calls`;
   const how = error === undefined ? 'time out' : `fail: ${error}`;
   const detail = `its clients got answers to "${f}" before the faults, but ${isLate ? 'after the quiet time' : 'in the closing lap'} ${calls} ${how}`;
   if ((partial ?? isLate ?? refusal) === undefined)
-    return { ...outageFailure(error === undefined ? undefined : { code: error }, run), node, detail };
+    return { ...outageFailure(error === undefined ? undefined : { code: error }), node, detail };
   const isPrompt = partial !== undefined && partial.hasTimedOut === undefined;
   const share = partial && partial.failures / partial.calls;
   return {
@@ -214,15 +201,12 @@ function nodeFailure(lost: Loss, run: JudgedRun): Failure {
   };
 }
 
-export function judgeRecovery(
-  run: JudgedRun,
-  rule: OutageRules = (each) => excuseOutage(each, run),
-): Recovery {
+export function judgeRecovery(run: JudgedRun): Recovery {
   const { all } = failuresAtEnd(run);
   const ruleOn: RuleOn = (failure, subject) => {
     const outage =
       subject === 'cluster' ? { nodes: clientNodes(run.plan) } : { ...subject, nodes: [subject.node] };
-    const byFaults = rule({ ...failure, ...outage }, subject);
+    const byFaults = excuseOutage({ ...failure, ...outage }, run);
     // If a fault explains an outage, a control run could add nothing.
     const isExplained = failure.kind !== 'errors' && byFaults !== undefined && byFaults.id !== 'real-time';
     return isExplained ? byFaults : (excuseEndFailure(failure, run) ?? byFaults);
@@ -235,7 +219,7 @@ export function judgeRecovery(
     (each) => each.outageRuling && isMissing(each.role) && isNeeded(each.node, run),
   );
   const deadline =
-    rule({ nodes: [] }, 'deadline') ??
+    excuseOutage({ nodes: [] }, run) ??
     (stall?.isCutShort ? undefined : stallRuling) ??
     missingRole?.outageRuling;
   return {
@@ -246,7 +230,7 @@ export function judgeRecovery(
   };
 }
 
-type RuleOn = (failure: Failure, subject: Exclude<Subject, 'deadline'>) => Ruling | undefined;
+type RuleOn = (failure: Failure, subject: 'cluster' | NodeReturn) => Ruling | undefined;
 
 /** A node is judged by the worst of its failures. */
 function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, run: JudgedRun) {

@@ -6,7 +6,6 @@ import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { pooled } from '../../facts/tally.ts';
 import { judgedRun } from '../check-run.ts';
 import { answerOfControl } from '../checks/control-evidence.ts';
-import { lostByMargins } from '../released/lap-margins.ts';
 import { errorKind } from './call-errors.ts';
 import { shortfallOf, stalledWrite } from './compare-laps.ts';
 import { isStalled } from './is-stalled.ts';
@@ -115,11 +114,6 @@ function shortfall(opening: string, closing: string, facts = {}, more: More = {}
   );
 }
 
-function shortfallOfReleasedRun(opening: string, closing: string, more: More = {}) {
-  const run = runOf(opening, closing, 1, {}, more);
-  return stalledWrite(...run) ? 'stall' : named(lostByMargins(...run));
-}
-
 it.each([
   ['all nodes serve again', '+ +', '+ ~', ''],
   ['no write succeeds', '+ +', '- ?', 'stall'],
@@ -147,7 +141,6 @@ it.each([
   ['the leader changed during the warm-up', '++++++|- ------|+', '- +', ''],
 ])('%s', (_, opening, closing, expected) => {
   expect(shortfall(opening, closing)).toBe(expected);
-  expect(shortfallOfReleasedRun(opening, closing)).toBe(expected);
 });
 
 const exit: RecordedExit = { node: 'a', code: 1, signal: null, lastWords: '', stage: 'operations', at: 20 };
@@ -161,7 +154,6 @@ it.each<[string, string, string, More, string]>([
   ['errors that end were part of the recovery', '+ +', '+ +', { healed: lap('+! -', 48) }, ''],
 ])('%s', (_, opening, closing, more, expected) => {
   expect(shortfall(opening, closing, {}, more)).toBe(expected);
-  expect(shortfallOfReleasedRun(opening, closing, more)).toBe(expected);
 });
 
 it('charges a timeout to the node that was tried last', () => {

@@ -16,14 +16,12 @@ export function adviceFor(checked: Checked): readonly string[] {
   const lacks = all.filter(({ of }) => !isStalled || (of !== 'success' && of !== 'function'));
   const completion =
     plan === undefined ? 'check the whole file, or remove its incomplete last line' : 'let the run finish';
-  // Runs from earlier versions have no saved mutant advice.
-  const tryFuzzer = `run faultline fuzz --mutant ${plan?.mutant}, which tests many seeds`;
   return [
     ...new Set([
       ...(endedEarly === undefined ? [] : ['run again without --fail-fast']),
       ...(partial && endedEarly === undefined ? [completion] : []),
       ...lacks.flatMap((lack) => adviceOn(lack, checked)),
-      ...(plan?.mutant === undefined ? [] : (plan.mutantAdvice ?? [tryFuzzer])),
+      ...(plan?.mutantAdvice ?? []),
     ]),
   ];
 }

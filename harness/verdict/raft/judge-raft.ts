@@ -167,7 +167,7 @@ function resultOf(findings: RaftFindings, { plan, raftObstacle }: JudgedRun): Ch
   }
   const minority = findings.doubts.find(({ what }) => what === minorityDoubt);
   const isAllowed = allow.some((rule) => rule.endsWith('-without-majority'));
-  if (minority && !isAllowed && findings.unreadExamples?.some(({ hasUnreadEntries }) => hasUnreadEntries)) {
+  if (minority && !isAllowed && findings.unreadExamples.some(({ hasUnreadEntries }) => hasUnreadEntries)) {
     const problem = `${minority.why}; map the entries with \`raftMessage\` in the adapter`;
     return { validity: 'unknown', summary: withClientsOnlyAdvice(problem, plan), details };
   }

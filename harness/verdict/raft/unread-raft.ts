@@ -32,7 +32,7 @@ export function unreadKindsText(findings: RaftFindings, obstacle: Obstacle | und
   );
   const problem = `no Raft ${kinds} was understood`;
   if (obstacle?.remedy !== undefined) return `${problem}: ${obstacleText(obstacle)}`;
-  const { shapes } = mappingHint(findings.unreadExamples ?? []);
+  const { shapes } = mappingHint(findings.unreadExamples);
   if (shapes.length > 0)
     return `${problem}; map these with \`raftMessage\` in the adapter: ${shapes.join(', ')}`;
   if (obstacle !== undefined) return `${problem}: ${obstacleText(obstacle)}`;
@@ -45,6 +45,6 @@ export function unreadMessagesText(findings: RaftFindings, obstacle: Obstacle | 
   return clauses.filter(Boolean).join('; ');
 }
 
-function mappingAdvice({ unreadExamples = [] }: RaftFindings): string | undefined {
+function mappingAdvice({ unreadExamples }: RaftFindings): string | undefined {
   return unreadExamples.length === 0 ? undefined : 'map them with `raftMessage` in the adapter';
 }

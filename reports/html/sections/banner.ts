@@ -3,7 +3,6 @@
 import { faultCalls, isStorm } from '../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { reasonOf } from '../../../harness/verdict/verdict-sentence.ts';
 import { type FaultAction, faultTotals } from '../../model/faults/fault-history.ts';
 import { isImported, isSimulated, okShareText } from '../../model/operations/run-facts.ts';
 import { answerNotes, runWarnings } from '../../model/verdict/run-remarks.ts';
@@ -29,7 +28,7 @@ export function banner(view: RunView): Html {
   const raft = raftLine(view.run);
   return html`<header class="banner ${conclusionLooks[verdict.conclusion].tone}">
 <p class="eyebrow">${guarded(() => origin(view.run))}</p>
-${checked === undefined ? verdictHeading(verdict, result.counterexamples?.[0]) : titledVerdict('valid', reasonOf(verdict).replace(/^the /, 'The '), checked)}
+${checked === undefined ? verdictHeading(verdict, result.counterexamples?.[0]) : titledVerdict('valid', verdict.reason.replace(/^the /, 'The '), checked)}
 ${guarded(() => html`${rivalWriters(view.run).map((line) => html`<p><strong>${prose(line)}</strong></p>`)}`)}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a></p>`}
 ${raft === undefined ? undefined : html`<p>${prose(raft)}</p>`}

@@ -105,7 +105,13 @@ describe('a report tells one story', () => {
   it('a minimized run leads with the violation that why followed', () => {
     const first = { ...own, shape: 'lost-write', sentence: 'another violation' } as const;
     const page = pageOf({
-      verdict: { conclusion: 'violation', sentence: `INVALID: ${first.sentence}`, partial: false },
+      verdict: {
+        conclusion: 'violation',
+        sentence: `INVALID: ${first.sentence}`,
+        reason: first.sentence,
+        checklist: [],
+        partial: false,
+      },
       result: { ...run.result, counterexamples: [first, own] },
       watched: { leaders: [], logs: [], explanation: explained(causeSentence(run, own)) },
     });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { reasonInSentence } from '../../../harness/stored/verdict-sentence.ts';
 import { verdictSentence } from '../../../harness/verdict/verdict-sentence.ts';
 import { type SentenceParts, sentenceParts } from './sentence-parts.ts';
 
@@ -46,8 +47,8 @@ describe('the parts of a sentence', () => {
       'the run was cut off before its end; no read succeeded after a fault was healed',
     ],
     ['anything else: it is left as it is', 'anything else: it is left as it is', ''],
-  ])('of version 0.2.0: %s', (sentence, claim, story) => {
-    const parts = sentenceParts({ sentence });
+  ])('of a stored sentence: %s', (sentence, claim, story) => {
+    const parts = sentenceParts({ sentence, reason: reasonInSentence(sentence) });
     expect([parts.claim, parts.story]).toEqual([claim, story]);
     expect(joined(parts)).toBe(sentence);
   });

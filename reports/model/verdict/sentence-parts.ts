@@ -2,7 +2,6 @@
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { VerdictSentence } from '../../../harness/api/run.ts';
-import { reasonOf } from '../../../harness/verdict/verdict-sentence.ts';
 import { shortened } from '../../text/safe-text.ts';
 
 export interface SentenceParts {
@@ -33,8 +32,7 @@ export function sentenceParts(
   verdict: VerdictSentence,
   { counterexample, maxLength = 2_000 }: SplitOptions = {},
 ): SentenceParts {
-  const { sentence } = verdict;
-  const reason = reasonOf(verdict);
+  const { sentence, reason } = verdict;
   const start = reason === sentence ? 0 : sentence.indexOf(`: ${reason}`) + ': '.length;
   const [claimLength, joint] = endOfClaim(reason, counterexample?.happened);
   const shown = shortened(reason, maxLength);
@@ -55,7 +53,6 @@ function endOfClaim(reason: string, happened: string | undefined): readonly [len
 }
 
 /** For lists that name a violation in a few words: `stale read on key k3`. */
-export function firstClauseOf(verdict: VerdictSentence): string {
-  const reason = reasonOf(verdict);
+export function firstClauseOf({ reason }: VerdictSentence): string {
   return firstClause.exec(reason)?.[1] ?? shortened(reason, 2 * maxClaimLength);
 }

@@ -6,7 +6,6 @@ import type { Conclusion } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { shellWords } from '../../../harness/core/process/shell-words.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { reasonOf } from '../../../harness/verdict/verdict-sentence.ts';
 import { safeLine, shortened, singleLine } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { splitTrailingCommand } from '../../text/trailing-command.ts';
@@ -58,7 +57,7 @@ export function terminalSummary(
   });
   const wrap = (text: string): string[] => wrappedText(text, columns).split('\n');
   const checked = checkedLine(run);
-  const headline = wrap(safeLine(checked === undefined ? word + claim : word + reasonOf(verdict)));
+  const headline = wrap(safeLine(checked === undefined ? word + claim : word + verdict.reason));
   const style = colours ? (['bold', colorOf[verdict.conclusion]] as const) : undefined;
   return [
     ...fittingDiagram(run, columns),

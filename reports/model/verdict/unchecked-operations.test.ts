@@ -14,7 +14,13 @@ it('counts the writes that a failed read left unchecked on the page', () => {
   const result = { ...part, parts: { linearizable: part } };
   const run = {
     ...runOf(validRun().history, { result }),
-    verdict: { conclusion: 'valid', sentence: 'VALID: a store', partial: false },
+    verdict: {
+      conclusion: 'valid',
+      sentence: 'VALID: a store',
+      reason: 'a store',
+      partial: false,
+      checklist: [],
+    },
   } as const;
   expect(htmlReport.render(run)[0]?.content).toMatch(
     /id="operations".*A failed read left 2 of 73 acknowledged writes unchecked\./s,
@@ -27,7 +33,13 @@ it("leaves the checker's count to the section Operations, and keeps the rest of 
   const part = { validity: 'valid', summary, checkedCount } as const;
   const run = {
     ...runOf(validRun().history, { result: { ...part, parts: { ids: part } } }),
-    verdict: { conclusion: 'valid', sentence: 'VALID: a store', partial: false },
+    verdict: {
+      conclusion: 'valid',
+      sentence: 'VALID: a store',
+      reason: 'a store',
+      partial: false,
+      checklist: [],
+    },
   } as const;
   const [header, body] = String(htmlReport.render(run)[0]?.content).split('</header>');
   for (const text of [header, verdictText(run), markdownReport.render(run)[0]?.content]) {

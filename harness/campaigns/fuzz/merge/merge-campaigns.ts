@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { openFile } from '../../../../checkers/open-file.ts';
 import { defined } from '../../../core/defined.ts';
 import { realPathIn } from '../../../run-directory/file-in-directory.ts';
-import { unknownPlan } from '../../released/fuzz/campaign-plan.ts';
 import { distinctOmissions } from '../../runner/omission.ts';
 import { type Campaign, campaignFormat, concludeCampaign } from '../campaign.ts';
 import { copyRun, runNamer, trialsFile, writeFinishedCampaign } from '../campaign-directory.ts';
@@ -15,10 +14,22 @@ import { mergeCoverage } from '../coverage/function-coverage.ts';
 import { mergeMissedOpenings } from '../missed-opening.ts';
 import { TrialRunner } from '../register/trial/trial-runner.ts';
 import { Tally } from '../tally.ts';
-import type { TrialLine } from '../trial-line.ts';
+import type { CampaignPlan, TrialLine } from '../trial-line.ts';
 import { originalOf, whatIsMissing } from './missing-shards.ts';
 import type { ShardResult } from './read-shards.ts';
 import { trialLines } from './read-trial-lines.ts';
+
+/** For files of trials none of which begins with a plan. */
+const unknownPlan: CampaignPlan = {
+  system: 'an unrecorded system',
+  environment: 'sim',
+  seeds: 'unrecorded',
+  minTrials: 1,
+  id: '',
+  flags: {},
+  goals: [],
+  space: {},
+};
 
 /** Writes the merged campaign to `directory`. */
 export async function mergeCampaigns(shards: readonly ShardResult[], directory: string): Promise<Campaign> {
@@ -46,7 +57,6 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
   }
   const totals = tally.totals(plan.space);
   await collectRuns(tally.keptRuns(), sources, directory);
-  const unverified = shards.filter((each) => each.plan === undefined && each.incompleteReason === undefined);
   const functions = mergeCoverage(shards.flatMap((each) => each.campaign?.functions ?? []));
   const timings = shards.flatMap((each) => each.campaign?.timing ?? []);
   const isScaledAlike = new Set(timings.map((timing) => JSON.stringify(timing))).size <= 1;
@@ -63,9 +73,6 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
       ...(isScaledAlike
         ? []
         : ['the shards measured different timings, so each scaled its trials to its own']),
-      ...unverified.map(
-        ({ path }) => `${path} is from an earlier version, so its completeness cannot be verified`,
-      ),
     ],
     elapsedMs,
     ...totals,

@@ -15,7 +15,7 @@ export interface ShardResult {
   readonly trialsPath: string;
   /** Absent for a file of trials. */
   readonly campaign: Campaign | undefined;
-  /** Absent for a file of an earlier version, or one without trials. */
+  /** Absent for a file that does not begin with it. */
   readonly plan: CampaignPlan | undefined;
   /** Equal for two copies of one shard. */
   readonly identity: string;
@@ -67,14 +67,14 @@ async function readShard(path: string): Promise<ShardResult> {
     campaign === undefined
       ? last?.totalTrials === trials
       : campaign.ended === 'finished' && campaign.trials === trials - cutOff;
-  const isOfEarlierVersion = plan === undefined && last?.atMs === undefined;
   const reasons = [
     isTruncated && 'ends in the middle of a line, so its shard was killed',
     trials === 0 && campaign === undefined && 'has no trials',
-    !isComplete && !isOfEarlierVersion && 'did not run to its end',
+    plan === undefined && "does not begin with its campaign's plan, so it may be incomplete",
+    !isComplete && 'did not run to its end',
     ...(campaign?.missing ?? []).map((reason) => `is incomplete (${reason})`),
   ];
-  // Files of earlier versions do not say which shard they are, but copies of one start with the same trial.
+  // A file without a plan does not say which shard it is, but its copies start with the same trial.
   const identity = plan === undefined ? `${first?.seed ?? path} ${first?.digest}` : `${plan.shard?.index}`;
   const incompleteReason = reasons.find((reason) => reason !== false);
   return { path, trialsPath, campaign, plan, identity, image, incompleteReason };

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { parseJson } from '../../../../checkers/json.ts';
 import { openFile } from '../../../../checkers/open-file.ts';
 import { UsageError } from '../../../core/errors.ts';
-import { migrateReleasedLine } from '../../released/fuzz/trial-line.ts';
+import { migrateTrialLine } from '../../../stored/campaign.ts';
 import { type TrialLine, trialLineShape } from '../trial-line.ts';
 
 /** Undefined for a last line that is incomplete. Throws UsageError. */
@@ -16,8 +16,8 @@ export async function* trialLines(file: string): AsyncGenerator<TrialLine | unde
     number++;
     if (broken !== undefined) break;
     if (text.trim() === '') continue;
-    const parsed = v.safeParse(trialLineShape, parseJson(text.trim()));
-    if (parsed.success) yield migrateReleasedLine(parsed.output);
+    const parsed = v.safeParse(trialLineShape, migrateTrialLine(parseJson(text.trim())));
+    if (parsed.success) yield parsed.output;
     else broken = number;
   }
   if (broken === undefined) return;

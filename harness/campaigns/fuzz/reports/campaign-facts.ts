@@ -84,10 +84,7 @@ export function campaignWarnings(campaign: Campaign): readonly string[] {
   ];
 }
 
-export function campaignAdvice({
-  verdict: { conclusion, checklist = [] },
-  ended,
-}: Campaign): readonly string[] {
+export function campaignAdvice({ verdict: { conclusion, checklist }, ended }: Campaign): readonly string[] {
   const open = checklist.filter(({ kind, status }) => kind === 'fault' && status === 'not-shown');
   if (conclusion !== 'unknown' || ended === 'never-valid' || open.length === 0) return [];
   return [

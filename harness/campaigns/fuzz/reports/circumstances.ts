@@ -13,7 +13,7 @@ export function circumstancesOf(
   { plan }: Campaign,
   prefix: string,
 ): readonly Text[] {
-  const { faults = {}, settings = [] } = finding;
+  const { faults, settings = [] } = finding;
   const counted = (name: string, trials = 0): string =>
     trials === 0 ? name : `${name} (${plural(trials, 'trial')})`;
   const names = Object.keys(faults).sort((a, b) => (faults[b] ?? 0) - (faults[a] ?? 0));

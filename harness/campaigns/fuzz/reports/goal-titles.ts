@@ -67,7 +67,7 @@ export function inOrderOfKinds<Item extends Goal>(items: readonly Item[]): reado
 }
 
 /** A campaign lists each finding beside the check that it violates. Here the check is enough. */
-export function campaignItems({ verdict: { checklist = [] }, findings }: Campaign): Checklist {
+export function campaignItems({ verdict: { checklist }, findings }: Campaign): Checklist {
   const isFinding = ({ kind, name }: Goal): boolean =>
     kind === 'check' && !checkNames.has(name) && findings.some(({ signature }) => signature === name);
   const others = checklist.filter((item) => item.status !== 'violated' || !isFinding(item));

@@ -52,7 +52,7 @@ function heldRow(name: string, group: readonly Sighting[], hasKnownFindings: boo
   const isFuzzed = group.some(({ test }) => test === undefined);
   const apart = hasKnownFindings && isFuzzed ? ', apart from the known findings' : '';
   const counts = group.flatMap(({ evidence }) => evidence ?? []);
-  // Versions up to 0.7.0 recorded no counts.
+  // A sum of only some of the runs would understate the evidence.
   if (counts.length < group.length)
     return { name, status: 'met', detail: `in ${placesText(group, group)}${apart}` };
   const evidence = sumOfEvidence(counts);

@@ -66,9 +66,7 @@ export function allowsTarget(search: StoreSearch, entry: string): boolean {
   const fault = faultOf(entry);
   if (fault === stormFault && search.storm !== undefined) return true;
   if (!faults.includes(fault)) return false;
-  // Corpora from earlier versions have this target.
-  const isRareCode = entry === `${fault}:${rareCodeTarget}`;
-  if (isRareCode && !traitsOf(fixed.environment ?? 'sim').hasVirtualTime) return false;
-  if (isRareCode && allowsTarget(search, fault)) return true;
+  if (entry === `${fault}:${rareCodeTarget}` && !traitsOf(fixed.environment ?? 'sim').hasVirtualTime)
+    return false;
   return targeted?.[fault]?.includes(entry) ?? !(syncsLater === true && entry === 'power:all');
 }

@@ -13,13 +13,13 @@ const search: StoreSearch = {
   faults: ['kill', 'pause', 'membership'],
 };
 
-async function corpusWith(command: string, versions = {}, members = {}): Promise<string> {
+async function corpusWith(command: string): Promise<string> {
   const corpus = await mkdtemp(join(tmpdir(), 'faultline-corpus-'));
   onTestFinished(() => rm(corpus, { recursive: true }));
   const run = join(corpus, 'register-mine', '1');
   await mkdir(run, { recursive: true });
-  const plan = { ...planTest({ workload: 'register', seed: 7 }).summary, command, ...members };
-  await writeFile(join(run, 'run.json'), JSON.stringify({ format: 1, plan, startedAt: '', versions }));
+  const plan = { ...planTest({ workload: 'register', seed: 7 }).summary, command };
+  await writeFile(join(run, 'run.json'), JSON.stringify({ format: 1, plan, startedAt: '', versions: {} }));
   return corpus;
 }
 
@@ -47,16 +47,9 @@ describe('the tests of a campaign', () => {
     expect(omitted).toContain('warning');
   });
 
-  it.each([
-    ['0.8.0', { nodes: 3, largerSizes: [] }, 5],
-    ['0.8.0', { nodes: 3 }, 3],
-    ['0.9.0', { nodes: 3, largerSizes: [] }, 3],
-    ['0.10.0', { nodes: 3, largerSizes: [] }, 3],
-  ])('repeat a finding of %s with five nodes, given %j, on %i', async (faultline, sizes, nodes) => {
-    const corpus = await corpusWith('faultline test register --nodes 5 --nemesis kill --seed 7', {
-      faultline,
-    });
-    expect(await keptTests(corpus, { ...search, ...sizes })).toMatchObject([{ nodes }]);
+  it('repeat a finding with the only size of the campaign', async () => {
+    const corpus = await corpusWith('faultline test register --nodes 5 --nemesis kill --seed 7');
+    expect(await keptTests(corpus, { ...search, nodes: 3, largerSizes: [] })).toMatchObject([{ nodes: 3 }]);
   });
 
   it.each([true, false])(

@@ -79,7 +79,7 @@ function resized({ nodes = 3 }: DrawnSettings): Omission {
   };
 }
 
-/** Versions up to 0.8 drew `keepConnections` for all actions, which ignored it. */
+/** Actions ignore `keepConnections` unless their adapter rolls back, so the trial is the same without it. */
 function withoutIgnored(
   search: StoreSearch,
   workload: SearchedWorkload,

@@ -11,7 +11,7 @@ import type { Stop } from './trial-stop.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
 export function trialChecklist(run: TestRun, stopped: Stop | undefined): Checklist {
-  const { checklist = [] } = run.verdict;
+  const { checklist } = run.verdict;
   const isComplete = checklist.some(({ name, status }) => name === completionGoal.name && status === 'met');
   if (stopped === undefined || isComplete) return checklist;
   const others = checklist.filter(({ kind, status }) => status === 'violated' || kind !== 'run');

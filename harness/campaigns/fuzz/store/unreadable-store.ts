@@ -17,7 +17,7 @@ export function whyUnreadable(
   { result, verdict }: Pick<TestRun, 'result' | 'verdict'>,
   statusLines: readonly StatusLine[] = [],
 ): string | undefined {
-  const ofService = (verdict.checklist ?? []).filter(({ kind }) => kind === 'run' || kind === 'call');
+  const ofService = verdict.checklist.filter(({ kind }) => kind === 'run' || kind === 'call');
   if (ofService.some(({ status }) => status !== 'met')) return undefined;
   const { [raftCheck]: raft, [invariants]: status } = result.parts ?? {};
   if (raft?.validity === 'unknown' && lacksMessages(raft.details as RaftReading | undefined))

@@ -64,7 +64,7 @@ function whyUndecided({ conclusion, gate, tests, campaign, missing, reason }: Ga
 
 function whyCampaignUndecided(campaign: Campaign): string {
   const { required, decided } = trialCounts(campaign);
-  const { conclusion, checklist = [] } = campaign.verdict;
+  const { conclusion, checklist } = campaign.verdict;
   const [open] = openDetails(checklist);
   if (campaign.ended !== 'finished' || (decided === 0 && conclusion === 'unknown') || open === undefined)
     return `fuzzing: ${campaignClaim(campaign)}`;

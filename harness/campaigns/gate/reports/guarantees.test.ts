@@ -89,7 +89,7 @@ describe('the guarantees of a gate', () => {
       return { excuse: 'tolerated', signature: sentence, sentence, reason: 'it may', count: 2 };
     };
     const excused = [outage('kill'), outage('pause')];
-    const omissions = [{ kind: 'fault', name: 'power', why: 'no time' }] as const;
+    const omissions = [{ level: 'warning', kind: 'fault', name: 'power', why: 'no time' }] as const;
     const verdict = concluded(
       gateOf([[test('a'), attempt('valid', { checklist: held, excused })]], { omissions }),
     );

@@ -62,14 +62,10 @@ function sightingsInTest(test: TestOutcome): readonly Sighting[] {
       const recorded =
         test.attempt?.checklist?.[i]?.status ?? (test.state === 'expected' ? 'violated' : 'met');
       const isAccepted = item.status === 'met' && recorded === 'violated';
-      // A test of an earlier version has one item, which stands for all of its checks.
-      const isSummary =
-        item.kind === 'run' && recorded !== 'not-shown' && (isAccepted || item.status === 'violated');
       return {
         ...sightingOf(item),
         test: rowIdOf(test.testCase),
         ...(isAccepted && { status: 'accepted' }),
-        ...(isSummary && { kind: 'check', name: test.testCase.workload }),
       };
     });
 }

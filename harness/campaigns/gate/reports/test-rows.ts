@@ -9,7 +9,6 @@ import { groupBy } from '../../../core/group-by.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
 import { isSystemFile } from '../../../plan/user-files/system-file.ts';
-import { reasonOf } from '../../../verdict/verdict-sentence.ts';
 import type { Campaign } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { mutantClause } from '../../fuzz/reports/breakage.ts';
@@ -61,7 +60,7 @@ export function testRows(tests: readonly TestOutcome[], place: Place): readonly 
 
 export function campaignRow(campaign: Campaign, failures: Blocks): TestRow {
   const { plan, verdict, trials, elapsedMs } = campaign;
-  const { conclusion, checklist = [] } = verdict;
+  const { conclusion, checklist } = verdict;
   const workloads = exercisedNames(campaign, 'workloads').join(', ');
   const elections = checklist.find(({ kind, name }) => kind === 'rule' && name === 'leader-without-majority')
     ?.evidence?.count;
@@ -87,8 +86,7 @@ export function testEntry(test: TestOutcome, place: Place) {
   const { testCase, state, attempt } = test;
   const { violations = [], folder, log } = attempt ?? {};
   // The run's own sentence is about its first violation, which may be accepted.
-  const sentence =
-    violation && violation !== violations[0] ? violation.sentence : attempt && reasonOf(attempt);
+  const sentence = violation && violation !== violations[0] ? violation.sentence : attempt && attempt.reason;
   const rows = violations
     .filter((each) => !sentence?.includes(each.sentence))
     .map(({ key, sentence }) =>

@@ -9,6 +9,7 @@ const round: Round = {
   target: 'one',
   hasMajority: true,
   hitLeader: true,
+  hitMajority: false,
   healthy: speed,
   faulty: speed,
   interruptionMs: 300,
@@ -29,7 +30,13 @@ it.each([
   ],
   ['broken', 'the rate did not come back', 'valid', [round, stuck, outage]],
 ] as const)('is %s if %s', (standing, _reason, conclusion, rounds) => {
-  const result: ExperimentResult = { name: 'availability-kill', conclusion, sentence: '', rounds };
+  const result: ExperimentResult = {
+    name: 'availability-kill',
+    conclusion,
+    sentence: '',
+    reason: '',
+    rounds,
+  };
   expect(availability.assess([result]).standing).toBe(standing);
 });
 
@@ -38,6 +45,7 @@ it('shows nothing about a bound that an overloaded machine has broken', () => {
     name: 'availability-kill',
     conclusion: 'valid',
     sentence: '',
+    reason: '',
     rounds: [stuck, outage],
     overload: 'this machine is overloaded',
   };

@@ -28,6 +28,7 @@ it.each([
     name: 'scaling-clients',
     conclusion: 'valid',
     sentence: '',
+    reason: '',
     rounds: [],
     loads,
   };

@@ -9,7 +9,13 @@ function checked(medians: readonly number[], percentiles: readonly number[]) {
     const faulty = { perSecond: 1_000, p50Ms, p99Ms: percentiles[i] };
     return { fault: 'slow', hitLeader: false, healthy, faulty } as unknown as Round;
   });
-  const result: ExperimentResult = { name: 'slow-minority-slow', conclusion: 'valid', sentence: '', rounds };
+  const result: ExperimentResult = {
+    name: 'slow-minority-slow',
+    conclusion: 'valid',
+    sentence: '',
+    reason: '',
+    rounds,
+  };
   return slowMinority.assess([result]).standing;
 }
 
@@ -36,7 +42,13 @@ it.each([
     healthy,
     faulty: i === 0 ? steady : { perSecond: 0 },
   })) as unknown as readonly Round[];
-  const result: ExperimentResult = { name: 'slow-minority-slow', conclusion: 'valid', sentence: '', rounds };
+  const result: ExperimentResult = {
+    name: 'slow-minority-slow',
+    conclusion: 'valid',
+    sentence: '',
+    reason: '',
+    rounds,
+  };
   expect(slowMinority.assess([result]).standing).toBe('broken');
 });
 
@@ -48,6 +60,7 @@ it('is broken if one of several faults slows the rest', () => {
       name,
       conclusion: 'valid',
       sentence: '',
+      reason: '',
       rounds: Array.from({ length: count }, () => round),
     } as const;
   };

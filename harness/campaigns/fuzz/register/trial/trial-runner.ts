@@ -43,7 +43,7 @@ function stoppedByNode(place: string): TrialSummary {
   return {
     ...withoutRun,
     findings: [{ kind: 'liveness', summary: sentence }],
-    outcome: { conclusion: 'violation', sentence, violations },
+    outcome: { conclusion: 'violation', sentence, reason: sentence, violations },
   };
 }
 

@@ -1,0 +1,81 @@
+// Migrates a run's run.json from format 1 to format 2. Pure.
+
+import { eachObject, elementsOf, ifObject, type Members, membersOf, omit, update } from './members.ts';
+import { recordedChecksOf } from './recorded-checks.ts';
+import { migrateAdditions, migrateCommand, migrateConfig, needsFirstStartLoss } from './test-settings.ts';
+import { withReason } from './verdict-sentence.ts';
+
+export function isOldRun(stored: unknown): boolean {
+  return membersOf(stored)['format'] === 1;
+}
+
+/** `results` is the run's results.json, if it has one. */
+export function migrateRun(stored: unknown, results?: unknown): unknown {
+  if (!isOldRun(stored)) return stored;
+  const run = membersOf(stored);
+  const [checker = 'linearizable'] = Object.keys(membersOf(membersOf(membersOf(results)['result'])['parts']));
+  // Up to 0.3.0, a run recorded only the exits that were crashes.
+  const crashes = elementsOf(run['unexpectedExits']).map((exit) => ({
+    ...membersOf(exit),
+    stage: 'operations',
+  }));
+  const completed = {
+    checker,
+    exits: crashes,
+    interrupted: membersOf(run['verdict'])['conclusion'] === 'interrupted',
+    ...omit(run, 'unexpectedExits', 'raftFindings'),
+    format: 2,
+    recordedChecks: recordedChecksOf(run, membersOf(results)),
+  };
+  return update(completed, {
+    plan: (plan) => ifObject(plan, migratePlan),
+    verdict: (verdict) => ifObject(verdict, withReason),
+    exits: (exits) => eachObject(exits, migrateExit),
+  });
+}
+
+function migratePlan(stored: Members): Members {
+  const plan = omit(stored, 'writtenFor', 'isPinned', 'marksAddedCalls', 'scheduleDropsDeletes');
+  return update(withFirstStart({ additions: [], goals: [], ...plan }), {
+    additions: migrateAdditions,
+    turnedOff: migrateAdditions,
+    checker: (checker) => ifObject(checker, (spec) => omit(spec, 'excuse', 'mayStayDown', 'onEveryNode')),
+    config: (config) => ifObject(config, migrateConfig),
+    command: (command) => (typeof command === 'string' ? savedCommand(command) : command),
+  });
+}
+
+/** The first runs of the library had a command without a workload, which repeats nothing. */
+function savedCommand(command: string): string {
+  return command.startsWith('faultline test --seed ') ? '' : migrateCommand(command);
+}
+
+function withFirstStart(plan: Members): Members {
+  const { command, durableStart } = plan;
+  const faults = elementsOf(plan['faults']).map((band) => membersOf(band)['name']);
+  if (typeof command !== 'string' || !needsFirstStartLoss({ command, faults, durableStart })) return plan;
+  return update(plan, {
+    command: () => `${command} --first-start-loss`,
+    config: (config) => ({ ...membersOf(config), firstStartLoss: true }),
+  });
+}
+
+/** Up to 0.10.0, a long exception could be in the log's excerpt twice. */
+function migrateExit(exit: Members): Members {
+  return update(exit, { lastWords: (text) => String(text).replace(/\n⋮⋮\n(?:[^]*\n⋮\n)?/, '\n⋮\n') });
+}
+
+/** Fills in what the first versions of the simulator did not write to a run's simulation.json. */
+export function migrateSimulation(stored: Members): Members {
+  return {
+    model: 1,
+    architecture: 'x64',
+    courseHash: stored['hash'],
+    signaled: false,
+    fixedAddresses: true,
+    fixedProcessNumbers: true,
+    unsupportedCalls: [],
+    project: stored['directory'],
+    ...stored,
+  };
+}
