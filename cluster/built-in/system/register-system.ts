@@ -82,6 +82,7 @@ export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem 
     ports: ['client', 'peer'],
     dataFiles: ['**/*.seg', '**/*.snap'],
     objects: objectsOf(groups),
+    ...(groups === 1 && { deletesRegisters: true }),
     description: {
       replication: replication[reads ?? 'linearizable'],
       heartbeatMs,
@@ -156,10 +157,10 @@ export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem 
   return system;
 }
 
-/** Transactions are limited to one group, and most objects need them. */
+/** Transactions are limited to one group, and deletes and most objects need them. */
 function objectsOf(groups: number): NonNullable<RoleSystem['objects']> {
   const register = ['read', 'write', 'cas', 'append', 'add'];
-  return groups > 1 ? { register } : { register: [...register, 'txn'], ...objectCalls };
+  return groups > 1 ? { register } : { register: [...register, 'delete', 'txn'], ...objectCalls };
 }
 
 function findMutant(name: string): Mutant {
@@ -220,7 +221,7 @@ function votersFlag(voters: readonly string[], name: string, joined: ReadonlySet
   return [`--voters=${voters.filter((voter) => voter !== name || !joined.has(voter)).join(',')}`];
 }
 
-/** Nodes of earlier versions do not report it. */
+/** The primary-backup register has no log to report. */
 const logShape = v.object({ logOnDisk: v.optional(v.object({ term: v.number(), index: v.number() })) });
 const statusShape = v.object({
   role: v.string(),

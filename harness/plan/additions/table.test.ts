@@ -45,11 +45,22 @@ describe('the whole test', () => {
   const deletes = ['deletes', 'mixed-deletes'];
 
   it.each<[Partial<TestConfig>, string[]]>([
-    [{ environment: 'sim' }, ofEveryStore],
+    [{ environment: 'sim' }, [...ofEveryStore, ...deletes]],
+    [{ environment: 'local' }, [...ofEveryStore, ...deletes]],
+    [{ environment: 'docker' }, [...ofEveryStore, ...deletes]],
+    [{ environment: 'sim', failFast: true }, ['last-look', 'raft-stop']],
+    [{ system: 'register-lease', environment: 'sim' }, [...ofEveryStore, ...deletes]],
+    [{ system: 'register-stale', environment: 'sim' }, [...ofEveryStore, ...deletes]],
+    [{ system: 'primary-backup', environment: 'sim' }, [...ofEveryStore, ...deletes]],
+    [{ system: 'register-sharded', environment: 'sim' }, ofEveryStore],
     [{ system: 'etcd', environment: 'docker' }, [...ofEveryStore, ...deletes]],
     [{ workload: 'lin-kv', bin: 'cat', environment: 'sim' }, [...ofEveryStore, 'quiet-waits']],
   ])('is given to %j', (config, names) => {
     expect(planTest({ ...test, ...config }).summary.additions).toEqual(expect.arrayContaining(names));
+  });
+
+  it('has no deletes for a sharded register, which has no request for them', () => {
+    expect(planTest({ ...test, environment: 'sim', groups: 4 }).summary.additions).not.toContain('deletes');
   });
 
   it.each(['0.6', '0.8', '0.10.3'])('does not depend on the required version %s', (faultline) => {
