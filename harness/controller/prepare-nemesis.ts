@@ -3,7 +3,6 @@
 import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { defined } from '../core/defined.ts';
-import { simulatesInProcess } from '../core/environment-traits.ts';
 import { diskTimeoutMs } from '../core/process/lossy-disk.ts';
 import type { Stream } from '../core/random.ts';
 import type { LeaderClaim } from '../core/system.ts';
@@ -76,7 +75,7 @@ export function prepareNemesis(
   };
   if (needsRareCode(plan.faults, plan.faultTargets)) environment.rareCode?.watch();
   const faults = plan.faults.map((name) =>
-    (plan.makeFault ?? makeFault)(name, { ...context, ...defined({ targets: plan.faultTargets?.[name] }) }),
+    makeFault(name, { ...context, ...defined({ targets: plan.faultTargets?.[name] }) }),
   );
 
   const restartMs = environment.maxRestartDelayMs ?? 0;
@@ -118,8 +117,6 @@ function planSettings(plan: TestPlan): FaultSettings {
     recoveryTimeoutMs: plan.recovery?.timeoutMs,
     isMajorityStallKnown: isKnownViolation(plan.continueAfter ?? [], majorityCheck, majoritySignature),
     trialStallMs: plan.stopOnCrash === true && plan.overtimeMs ? plan.overtimeMs : undefined,
-    replaysStoredRuns: simulatesInProcess(plan.environment),
-    comparesMembers: true,
   };
 }
 

@@ -77,10 +77,6 @@ export interface FaultSettings {
   readonly isMajorityStallKnown: boolean;
   /** A campaign's trial skips its remaining storms if the healed store acknowledges no write for this long. Undefined in a test. */
   readonly trialStallMs: number | undefined;
-  /** Runs that earlier versions stored must repeat event by event, so no fault may add evidence or wait longer. */
-  readonly replaysStoredRuns: boolean;
-  /** The `membership` fault asks all nodes for their members. */
-  readonly comparesMembers: boolean;
 }
 
 /** What a fault may ask of the running test. */
@@ -127,8 +123,6 @@ export function basicContext(
       recoveryTimeoutMs: undefined,
       isMajorityStallKnown: false,
       trialStallMs: undefined,
-      replaysStoredRuns: false,
-      comparesMembers: true,
     },
     timer,
     hostClockMs: Date.now,

@@ -36,14 +36,4 @@ it('a shrunk scenario is saved beside its trial and can be read back', async () 
   await expect(isRunPath(directory)).rejects.toThrow(
     `is a directory of trials; pass one of them, such as ${path}`,
   );
-
-  const current = { kind: 'invariant', summary: 'any: wording', rule: 'election-safety' } as const;
-  const released = {
-    kind: 'invariant',
-    summary: 'election-safety: n1 and n2 lead term 3, at 1.000 s',
-  } as const;
-  for (const each of [current, released]) {
-    await saveScenario(path, { ...shrunk, finding: each });
-    expect((await readTrial(path)).finding).toEqual({ ...each, rule: 'election-safety' });
-  }
 });

@@ -4,11 +4,12 @@ import { existsSync, statSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
+import type { Json } from '../../../checkers/json.ts';
+import { eventFaultNames } from '../../../cluster/built-in/simulator/faults/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { version } from '../../core/version.ts';
 import { isRunDirectory } from '../../run-directory/is-run-directory.ts';
-import { migrateReleasedFinding } from '../released/fuzz/finding.ts';
-import { withReleasedDraws } from '../released/fuzz/trial-draws.ts';
+import { migrateTrial } from '../../stored/trial.ts';
 import type { Finding } from './register/trial/run-trial.ts';
 import { type SavedFaults, savedFaultsShape } from './register/trial/saved-faults.ts';
 import { type Scenario, scenarioShape } from './register/trial/scenario.ts';
@@ -18,7 +19,7 @@ export interface SavedTrial {
   readonly trial: Trial;
   /** Replaces the calls and faults that the trial would draw. */
   readonly scenario?: Scenario;
-  /** Replaces the nemesis's calls that the trial would draw. Absent with a scenario, and in files of versions up to 0.4.0. */
+  /** Replaces the nemesis's calls that the trial would draw. Without these and a scenario, the seed decides them. */
   readonly faults?: SavedFaults;
   readonly finding: Finding;
   /** Digest of the run with the finding, as executed by `version`. */
@@ -54,18 +55,14 @@ export async function readTrial(path: string): Promise<SavedTrial> {
   const text = await readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) => {
     throw bad(error.code === 'ENOENT' ? 'does not exist' : `cannot be read (${error.code ?? error.message})`);
   });
-  let data: unknown;
+  let data: Json;
   try {
     data = JSON.parse(text);
   } catch {
     throw bad('is not valid JSON; expected a trial saved by faultline fuzz');
   }
-  const parsed = v.safeParse(fileShape, data);
-  if (parsed.success) {
-    const { output } = parsed;
-    const trial = withReleasedDraws(output.trial, output.version);
-    return { ...output, trial, finding: migrateReleasedFinding(output.finding) };
-  }
+  const parsed = v.safeParse(fileShape, migrateTrial(data, eventFaultNames));
+  if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
   const where = v.getDotPath(issue) ?? 'the file';
   throw bad(`${where} is ${issue.received}; expected ${issue.expected ?? 'a trial saved by faultline fuzz'}`);

@@ -44,7 +44,7 @@ describe('a run directory', () => {
     expect(other.find(({ file }) => file === 'history.jsonl')?.isSame).toBe(false);
   });
 
-  it('that replays differently is a harness failure, unless an earlier build made it', {
+  it('that replays differently is a harness failure, unless another version made it', {
     timeout: 120_000,
   }, async () => {
     const out = await directory();
@@ -52,7 +52,7 @@ describe('a run directory', () => {
     await writeFile(join(run, 'history.jsonl'), '');
     expect(await replayRun(run, out)).toBe(exitCodes.harnessFailure);
     const saved = JSON.parse(await readFile(join(run, 'run.json'), 'utf8'));
-    delete saved.plan.config;
+    saved.versions.faultline = '99.0.0';
     await writeFile(join(run, 'run.json'), JSON.stringify(saved));
     expect(await replayRun(run, out)).toBe(exitCodes.unknown);
   });
@@ -116,18 +116,6 @@ describe('two directories', () => {
     await writeFile(join(two, 'nodes/n1/log.txt'), 'uq\n');
     const differ = (await differencesOf(one, two, false)).filter(({ isSame }) => !isSame);
     expect(differ).toEqual([{ file: 'nodes/n1/log.txt', isSame: false, what: 'first differs at byte 1' }]);
-  });
-
-  it('are equal if only the log of a version without Raft events differs', async () => {
-    const log = 'serves with 0 entries, term 0, 2 peers\n';
-    const [one, two] = [
-      await fill(await directory(), { ...files, 'nodes/n1/log.txt': log }),
-      await fill(await directory(), files),
-    ];
-    expect((await differencesOf(one, two, false)).at(-1)).toMatchObject({
-      isSame: true,
-      what: expect.stringContaining('not compared'),
-    });
   });
 
   it('are compared up to the end of a truncated first recording', async () => {

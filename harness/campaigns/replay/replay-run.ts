@@ -13,7 +13,6 @@ import { planConfig } from '../../plan/plan-config.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { hasReport } from '../../run-directory/result-location.ts';
 import { linuxSimulator } from '../../simulator/provider.ts';
-import { lacksRaftEvents } from '../released/replay/node-log.ts';
 import { executeTest, saveReports } from '../runner/execute-test.ts';
 import { trustedConfig } from './trusted-config.ts';
 
@@ -47,12 +46,10 @@ export async function replayRun(
   const saved = await readSavedRun(directory);
   const made = saved.versions['faultline'] ?? 'unknown';
   const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);
-  // Builds that did not save the test's config had this version number too, but drew other fault targets.
-  const isOlder = made !== version() || saved.plan.config === undefined;
-  if (isOlder) {
-    const recorder = made === version() ? 'an earlier build' : `version ${made}`;
+  const isOfOtherVersion = made !== version();
+  if (isOfOtherVersion) {
     say(
-      `${directory} was recorded by ${recorder}, but this is version ${version()}, so the same seed may produce a different run.`,
+      `${directory} was recorded by version ${made}, but this is version ${version()}, so the same seed may produce a different run.`,
     );
   }
   const { run, directory: again } = await executeTest(plan, { hasUserCode: false }, saveReports);
@@ -67,7 +64,7 @@ export async function replayRun(
   say(`Report: ${reportLink(again.path, hasReport(again.path))}`);
   const code = exitCodeOf(run.verdict.conclusion);
   if (isSame) return code;
-  return worstExitCode([code, isOlder ? exitCodes.unknown : exitCodes.harnessFailure]);
+  return worstExitCode([code, isOfOtherVersion ? exitCodes.unknown : exitCodes.harnessFailure]);
 }
 
 export function cannotDebug(path: string): UsageError {
@@ -98,8 +95,6 @@ export async function differencesOf(
         return comparison(isSame, one === undefined ? 'only in the replay' : 'missing from the replay');
       }
       if (one.equals(two)) return comparison(true, `identical (${one.length} bytes)`);
-      if (file.endsWith('/log.txt') && lacksRaftEvents(one.toString()))
-        return comparison(true, 'not compared: the version that recorded it did not log Raft events');
       if (isPartial && two.subarray(0, one.length).equals(one))
         return comparison(
           true,

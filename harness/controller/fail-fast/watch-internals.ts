@@ -26,8 +26,7 @@ const intervalShare = 1 / 20;
 
 /** Whether --fail-fast can stop a run of this system with any workload. */
 export function canStopWithoutClients(system: System): boolean {
-  // The built-in register's simulator has neither messages to read nor additions.
-  return hasInternalChecks(system) || (!system.isBuiltIn && hasConsensusChecks(system));
+  return hasInternalChecks(system) || hasConsensusChecks(system);
 }
 
 export function hasInternalChecks(whole: System): boolean {

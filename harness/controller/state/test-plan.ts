@@ -11,9 +11,7 @@ import type { PlanSummary } from '../../facts/plan-summary.ts';
 import type { BrokenCheck } from '../../facts/recorded-facts.ts';
 import type { OpGenerator } from '../../generator/generator.ts';
 import type { Workload } from '../../generator/workload.ts';
-import type { FaultContext } from '../../nemesis/fault-context.ts';
 import type { FaultTargets } from '../../nemesis/fault-targets.ts';
-import type { Fault } from '../../nemesis/nemesis.ts';
 
 export interface TestPlan {
   readonly summary: PlanSummary;
@@ -35,8 +33,6 @@ export interface TestPlan {
   readonly schedule?: OpGenerator;
   /** The nemesis's calls in place of the faults' random schedules. The main phase still ends at the time limit. */
   readonly faultCalls?: OpGenerator;
-  /** Replaces the registry's function of this name. */
-  readonly makeFault?: (name: string, context: FaultContext) => Fault;
   /** Client threads and keys that get no calls from some time on. */
   readonly stopped?: Stopped;
   /** The seeds that take over at these times in the history, by changing `salt`. */
@@ -70,7 +66,7 @@ export interface TestPlan {
   /** Absent: the run does not wait for a stalled cluster. */
   readonly recovery?: RecoveryPlan | undefined;
   /** How soon after the last heal every node must be back, and each call be served as before. Absent: neither is checked. */
-  readonly returnTimeoutMs?: number | undefined;
+  readonly returnTimeoutMs?: number;
   /** The rules that the run broke, among those that only its environment can check. Called at the end, with any error that ended it. */
   readonly findBrokenChecks?: (history: History, error: unknown) => Promise<readonly BrokenCheck[]>;
   /** The timeout for all final reads together. */

@@ -3,10 +3,10 @@ import type { Json } from '../../../checkers/json.ts';
 import type { Administration } from '../../core/system.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { makeFault } from '../registry.ts';
-import { type ContextOverrides, FakeCluster, never } from '../testdata/fake-cluster.ts';
+import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 
 /** Three nodes that elect n2 after a few polls. */
-function electing(changes: Partial<Administration> = {}, contextChanges: ContextOverrides = {}) {
+function electing(changes: Partial<Administration> = {}) {
   const cluster = new FakeCluster(3);
   cluster.claims = [[], [], [], [{ node: 'n2', term: 2 }]];
   let voters = ['n1', 'n2', 'n3'];
@@ -18,7 +18,7 @@ function electing(changes: Partial<Administration> = {}, contextChanges: Context
     snapshots: { take: async () => {} },
     ...changes,
   } as Administration;
-  const context = cluster.context({ system: { ...cluster.system(), administration }, ...contextChanges });
+  const context = cluster.context({ system: { ...cluster.system(), administration } });
   const call = (fault: string, f: string, value: Json) =>
     makeFault(fault, context).nemesis.invoke({ f, value }, never);
   return { cluster, context, call };
@@ -45,9 +45,7 @@ describe('an administrative call', () => {
     expect(elapsedMs(cluster.timer, 0)).toBeGreaterThanOrEqual(10_000);
   });
 
-  it('does not wait in a stored run, or while it keeps a majority from being restarted', async () => {
-    const stored = electing({}, { settings: { replaysStoredRuns: true } });
-    expect(await stored.call('transfer', 'transfer-leader', 'one')).toMatchObject(noLeader);
+  it('does not wait while it keeps a majority from being restarted', async () => {
     const { call } = electing();
     await call('kill', 'kill', ['n1', 'n3']);
     expect(await call('transfer', 'transfer-leader', 'one')).toMatchObject(noLeader);

@@ -17,8 +17,8 @@ export async function awaitElection(
   signal: AbortSignal,
   release?: () => void,
 ): Promise<readonly NodeName[]> {
-  const { timer, environment, system, settings } = context;
-  const mayWait = system.leaders !== undefined && !system.leaderless && !settings.replaysStoredRuns;
+  const { timer, environment, system } = context;
+  const mayWait = system.leaders !== undefined && !system.leaderless;
   const startedAt = timer.now();
   for (;;) {
     const leaders = await runningLeaders(context, signal);

@@ -16,9 +16,7 @@ import { BackgroundCalls } from './background-call.ts';
 const COMMAND_TIMEOUT_MS = 10_000;
 
 /** The reason of a command without an answer. */
-export function timedOut({ settings }: FaultContext): string {
-  return settings.replaysStoredRuns ? 'timed out' : 'timed out, and may have taken effect';
-}
+export const timedOut = 'timed out, and may have taken effect';
 
 export interface AdminCommands {
   /** The call that starts the fault. If it runs in the background, other faults wait until it calls `release`. */
@@ -99,9 +97,7 @@ export async function runAdminCommand(
     return { status: 'applied', evidence: { ...evidence, ms: elapsedMs(timer, begun) } };
   };
   try {
-    return (
-      (await withTimeout(timer, COMMAND_TIMEOUT_MS, command, signal)) ?? skipped(timedOut(context), evidence)
-    );
+    return (await withTimeout(timer, COMMAND_TIMEOUT_MS, command, signal)) ?? skipped(timedOut, evidence);
   } catch (error) {
     return skipped(errorMessage(error), evidence);
   }

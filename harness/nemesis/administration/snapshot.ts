@@ -128,7 +128,7 @@ class SnapshotCommands implements AdminCommands {
       const indexes = await withTimeout(this.#context.timer, TAKE_TIMEOUT_MS, act, signal).catch(
         errorMessage,
       );
-      return [node.name, indexes ?? timedOut(this.#context)];
+      return [node.name, indexes ?? timedOut];
     });
     return Object.fromEntries(await Promise.all(taken));
   }
@@ -154,8 +154,7 @@ class SnapshotCommands implements AdminCommands {
     const errors = Object.entries(taken).flatMap(([name, seen]) =>
       typeof seen === 'string' ? `${name}: ${seen}` : [],
     );
-    const isExplained = errors.length > 0 && !this.#context.settings.replaysStoredRuns;
-    return skipped(isExplained ? errors.join('; ') : 'no node took a newer snapshot', evidence);
+    return skipped(errors.length > 0 ? errors.join('; ') : 'no node took a newer snapshot', evidence);
   }
 
   /**

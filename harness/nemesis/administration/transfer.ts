@@ -52,7 +52,7 @@ export const transfer: FaultType = commandFault(
           const outcome = await runAdminCommand(context, f, evidence, signal, command);
           // The store's own timeout leaves the outcome as open as Faultline's.
           const hasTimedOut = outcome.status === 'skipped' && mentionsTimeout({ code: outcome.reason ?? '' });
-          if (!hasTimedOut || signal.aborted || context.settings.replaysStoredRuns) return outcome;
+          if (!hasTimedOut || signal.aborted) return outcome;
           const leaders = await runningLeaders(context, signal);
           // Unless another fault has stopped the leader, it has stepped down since the call.
           const hasEffect = !leaders.includes(leader) && context.nodeStates.state(leader) === 'running';

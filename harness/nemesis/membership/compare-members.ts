@@ -33,7 +33,7 @@ export class MemberComparison {
   async compare(signal: AbortSignal): Promise<Details> {
     const { context, administration, removed } = this.#roster;
     const { timer, environment } = context;
-    if (administration.membersSeenBy === undefined || !context.settings.comparesMembers) return {};
+    if (administration.membersSeenBy === undefined) return {};
     if (this.#state === 'disagreed') return {};
     const isUndisturbed = context.run.activeFaults().every((fault) => harmlessFaults.includes(fault));
     const mayWait = (): boolean => this.#state === 'agreed' && isUndisturbed && this.#areNodesHealthy();

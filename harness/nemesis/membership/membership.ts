@@ -144,7 +144,7 @@ class MembershipCommands implements AdminCommands {
       return { ...outcome, evidence: { ...outcome.evidence, ...(await this.#comparison.compare(signal)) } };
     }
     const { context, release } = this.#roster;
-    if (!context.settings.replaysStoredRuns) await awaitElection(context, signal, release);
+    await awaitElection(context, signal, release);
     const remove = (late: AbortSignal) =>
       (f === 'shrink-twice' ? shrinkTwice : shrink)(this.#roster, value, random, late);
     return skipOnFailure(await this.#withTimeout(SHRINK_TIMEOUT_MS, remove, signal));

@@ -155,11 +155,8 @@ async function crashOnTimer(
     return seen;
   };
   const outcome = await restartAll(context, start, signal);
-  // The built-in register's simulator has triggers for this moment, and must replay stored runs event by event.
-  const unaimed = !context.settings.replaysStoredRuns && {
-    unaimed: 'it could not follow Raft messages as they were sent',
-  };
-  return { ...outcome, evidence: { cut: cut.evidence['links'] ?? {}, ...outcome.evidence, ...unaimed } };
+  const unaimed = 'it could not follow Raft messages as they were sent';
+  return { ...outcome, evidence: { cut: cut.evidence['links'] ?? {}, ...outcome.evidence, unaimed } };
 }
 
 /** Slows the links, so that there is time to act between two messages, and repeats the election until it goes the right way. */

@@ -172,8 +172,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
           : perform(f, spec, signal, { isForced: forced?.force === true });
       },
       async restore() {
-        const mayStayDown = context.run.isDiscarded() && !context.settings.replaysStoredRuns;
-        if (fault.heal.action === 'start' && lossyRoles.length === 0 && mayStayDown)
+        if (fault.heal.action === 'start' && lossyRoles.length === 0 && context.run.isDiscarded())
           return skipped('the cluster is about to be discarded');
         return healAll('all', new AbortController().signal, lossyRoles.length > 0);
       },

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readTrial, type SavedTrial } from '../../corpus.ts';
 import { isSameRun, planReplay, whyInconclusive } from './replay-trial.ts';
-import { resultOf, runInMemory } from './run-trial.ts';
+import { resultOf, runInMemory, runTrial } from './run-trial.ts';
+import { faultsIn } from './saved-faults.ts';
 
 const example = (name: string) => readTrial(join(import.meta.dirname, 'testdata', `${name}.json`));
 
@@ -17,21 +18,23 @@ async function replay(saved: SavedTrial) {
   return { ...run.verdict, digest, doubt: whyInconclusive(saved, run.history) };
 }
 
-it.each(['saved-by-0.3.0', 'saved-by-0.4.0', 'with-faults'])(
-  '%s gives the run that was saved',
-  async (name) => {
-    const saved = await example(name);
-    const { conclusion, digest } = await replay(saved);
-    expect(conclusion).toBe('violation');
-    expect(isSameRun(digest, saved.digest)).toBe(true);
-  },
-);
+it('finds the saved violation again', async () => {
+  expect(await replay(await example('with-faults'))).toMatchObject({ conclusion: 'violation' });
+});
 
-it('repeats the listed faults, whatever the seed would draw', async () => {
-  const [released, listed] = [await example('saved-by-0.3.0'), await example('with-faults')];
-  expect(isSameRun(released.digest, listed.digest)).toBe(false);
-  const { digest } = await replay({ ...listed, trial: { ...listed.trial, nemesisIntervalMs: 900 } });
-  expect(isSameRun(digest, listed.digest)).toBe(true);
+it('repeats the run of a trial from its listed faults, whatever the seed would draw', async () => {
+  const saved = await example('with-faults');
+  const { run, digest } = await runTrial(saved.trial);
+  const trial = { ...saved.trial, nemesisIntervalMs: 900 };
+  expect(isSameRun((await runTrial(trial)).digest, digest)).toBe(false);
+  const listed = await replay({ ...saved, trial, faults: faultsIn(run.history) });
+  expect(isSameRun(listed.digest, digest)).toBe(true);
+});
+
+it('never passes a trial with only a seed while its injected bug is there', async () => {
+  const { faults: _, ...saved } = await example('with-faults');
+  const trial = { ...saved.trial, nemesis: [], mutant: 'learner-keeps-vote' };
+  expect(await replay({ ...saved, trial })).toMatchObject({ conclusion: 'unknown' });
 });
 
 it('passes only without its injected bug, and with all of its faults', async () => {

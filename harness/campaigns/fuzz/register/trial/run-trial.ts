@@ -43,13 +43,12 @@ import { Stream } from '../../../../core/random.ts';
 import type { System } from '../../../../core/system.ts';
 import { faultDescriptions } from '../../../../nemesis/registry.ts';
 import type { TestConfig } from '../../../../plan/config/test-config.ts';
-import { planTest } from '../../../../plan/plan-test.ts';
 import type { TestRun } from '../../../../run-directory/finished-run.ts';
 import { featuresCheck, shutdownCheck } from '../../../../verdict/signatures.ts';
-import { makeReleasedFault } from '../../../released/fuzz/trial-draws.ts';
 import { brokenChecksOf } from './broken-checks.ts';
 import { lastPhase, lastPhaseMs } from './last-phase.ts';
 import { listWorkload } from './list-workload.ts';
+import { planWithoutAdditions } from './plan-without-additions.ts';
 import { withRepeatingClients } from './repeating-clients.ts';
 import { type SavedFaults, scriptOfFaults } from './saved-faults.ts';
 import { listOf, type Scenario, scriptOf } from './scenario.ts';
@@ -117,9 +116,6 @@ export interface TrialOptions extends Pick<FaultContext, 'happened' | 'step'> {
 /** A simulated second of a normal trial has a few thousand events. Higher limits would cost more time than a hundred trials. */
 const maxEventsPerSecond = 30_000;
 
-/** A trial has its own faults and its own last phase. */
-const trialOmissions = ['laps', 'failover', 'write-once-keys', 'deletes', 'last-look', 'raft-stop'];
-
 /** Throws UsageError for a trial that cannot be run. */
 export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan {
   let world: World | undefined;
@@ -159,7 +155,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     },
   });
   const keys = new Set<string>();
-  const planned = planTest({
+  const planned = planWithoutAdditions({
     ...size,
     workload: workloadOf(trial),
     environment,
@@ -167,10 +163,8 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     nodes: scenario?.nodes ?? trial.nodes,
     nemesis: nemesis.length === 0 ? ['none'] : nemesis,
     failFast: endsAt === 'violation',
-    without: trialOmissions,
     ...(out === undefined ? {} : { out }),
   });
-  // Trials check liveness in their last phase, with a minority that stays broken.
   const plan = {
     ...planned,
     // The warm-up is too short for a `cas` to find its value every time.
@@ -179,10 +173,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
       command: `faultline fuzz --seed ${trial.seed}`,
       requiredOnlyAfter: ['cas'],
     },
-    recovery: undefined,
-    returnTimeoutMs: undefined,
     ...(faults && { faultCalls: scriptOfFaults(faults) }),
-    ...(trial.draws && { makeFault: makeReleasedFault }),
     findBrokenChecks: (history: History, error: unknown) =>
       brokenChecksOf(trial, history, { broken, left, storm: world?.time.storm, error }),
   };

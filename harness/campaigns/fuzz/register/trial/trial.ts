@@ -2,25 +2,15 @@
 
 import * as v from 'valibot';
 import type { Mutant } from '../../../../../cluster/built-in/mutants/mutant.ts';
-import type { Minority } from '../../../../../cluster/built-in/simulator/faults/broken-minority.ts';
-import {
-  type EventFaultName,
-  eventFaultNames,
-} from '../../../../../cluster/built-in/simulator/faults/registry.ts';
+import { eventFaultNames } from '../../../../../cluster/built-in/simulator/faults/registry.ts';
 import { featureNames } from '../../../../../cluster/built-in/simulator/features/check-feature.ts';
 import { Stream } from '../../../../core/random.ts';
-import { releasedDraws } from '../../../released/fuzz/trial-draws.ts';
 import { drawFaults } from './draw-faults.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const positive = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
-const isEventFault = (name: string): name is EventFaultName =>
-  eventFaultNames.some((known) => known === name);
 
-/**
- * Plain data, so that a file can hold it. The same data gives the same run. Earlier versions had more faults and settings: a trial that
- * used them replays as a different run.
- */
+/** Plain data, so that a file can hold it. The same data gives the same run. */
 export const trialShape = v.object({
   seed: count,
   nodes: positive,
@@ -44,12 +34,7 @@ export const trialShape = v.object({
   /** Size of a log file; 256 KiB by default. */
   segmentBytes: v.exactOptional(positive),
   /** Append-only lists; registers by default. */
-  workload: v.exactOptional(
-    v.pipe(
-      v.picklist(['list', 'counter']),
-      v.transform(() => 'list' as const),
-    ),
-  ),
+  workload: v.exactOptional(v.literal('list')),
   /** Deletes take the place of some changes of the registers. */
   hasDeletes: v.exactOptional(v.literal(true)),
   /** Clients retry commands without a reply; by default each command is sent once. */
@@ -64,12 +49,7 @@ export const trialShape = v.object({
     }),
   ),
   /** Clients request lease reads. */
-  leases: v.exactOptional(
-    v.pipe(
-      v.picklist(['all', 'some']),
-      v.transform(() => 'all' as const),
-    ),
-  ),
+  leases: v.exactOptional(v.literal('all')),
   mutant: v.exactOptional(v.string()),
   /** Runs with the settings that reveal the mutant, but without its bug. */
   isControl: v.exactOptional(v.boolean()),
@@ -78,26 +58,14 @@ export const trialShape = v.object({
   /** Some disk syncs take half a second. */
   isStalling: v.exactOptional(v.boolean()),
   /** Triggered faults. */
-  events: v.exactOptional(
-    v.pipe(
-      v.array(v.string()),
-      v.transform((names): readonly EventFaultName[] => names.filter(isEventFault)),
-    ),
-  ),
+  events: v.exactOptional(v.pipe(v.array(v.picklist(eventFaultNames)), v.readonly())),
   eventPauseMs: v.exactOptional(positive),
   /** The nodes that stay broken when all faults are healed; by default none. */
-  core: v.exactOptional(
-    v.pipe(
-      v.picklist(['any', 'hearing', 'deaf leader']),
-      v.transform((which): Minority => (which === 'hearing' ? 'any' : which)),
-    ),
-  ),
+  core: v.exactOptional(v.picklist(['any', 'deaf leader'])),
   /** What a triggered crash stops: the program, or the power of its machine. */
   crash: v.exactOptional(v.picklist(['kill', 'power'])),
   /** The feature to check after the run. */
   feature: v.exactOptional(v.picklist(featureNames)),
-  /** The version whose fault schedules the seed refers to; by default the current one. */
-  draws: v.exactOptional(v.literal(releasedDraws)),
 });
 
 export type Trial = Readonly<v.InferOutput<typeof trialShape>>;
