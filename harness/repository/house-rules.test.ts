@@ -20,7 +20,7 @@ const floors = [
   ['harness/core/'],
   ['harness/generator/', 'harness/traffic/'],
   ['harness/facts/'],
-  ['harness/nemesis/'],
+  ['harness/nemesis/', 'harness/stored/'],
   ['harness/verdict/'],
   ['harness/run-directory/'],
   ['harness/network/'],
@@ -130,15 +130,17 @@ describe('house rules', () => {
     expect(outside.filter((file) => [file, ...importsOf(file)].some(isBenchmark))).toEqual([]);
   });
 
-  it("code for released versions is in its layer's released/ directory", () => {
-    const isForReleased = (file: string) => /\/(?:released|former|legacy)\b/.test(file);
-    const files = production.filter(isForReleased);
-    expect(files).toContain('harness/verdict/released/facts.ts');
-    expect(files.filter((file) => !file.startsWith(`${floorOf(file).directory}released/`))).toEqual([]);
+  it('only harness/stored knows that other versions existed', () => {
+    const ofVersions =
+      /(?:earlier|older|former|previous|released) (?:releases?|versions? of Faultline)|(?:versions?|up to|since) 0\.\d+\.\d|@deprecated/i;
+    const mentions = (file: string) => ofVersions.test(readFileSync(join(root, file), 'utf8'));
+    expect(production.filter(mentions).filter((file) => !file.startsWith('harness/stored/'))).toEqual([]);
+    expect(production.filter(mentions)).toContain('harness/stored/recorded-checks.ts');
+    expect(all.filter((file) => /\/(?:released|former|legacy)\b/.test(file))).toEqual([]);
   });
 
   it('the directories of harness/campaigns do not import each other in cycles', () => {
-    const edges = importsBetween(/^harness\/campaigns\/(?:released\/)?([^/]+)\//);
+    const edges = importsBetween(/^harness\/campaigns\/([^/]+)\//);
     expect(edges).toContainEqual(['gate', 'runner']);
     expect(onCycles(edges)).toEqual([]);
     expect(onCycles([...edges, ['runner', 'why']])).toEqual(expect.arrayContaining(['runner', 'why']));

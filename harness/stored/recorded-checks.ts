@@ -9,13 +9,15 @@ export function recordedChecksOf(run: Members, results: Members): Members | unde
   const names = unrepeatableChecks(run);
   if (!isObject(parts) || names.length === 0) return undefined;
   const verdict = membersOf(run['verdict']);
-  const nodeItems = elementsOf(verdict['checklist']).filter((item) => membersOf(item)['kind'] === 'node');
+  const itemsOf = (...kinds: readonly unknown[]) =>
+    elementsOf(verdict['checklist']).filter((item) => kinds.includes(membersOf(item)['kind']));
   const events = elementsOf(verdict['excused'] ?? excused).map(membersOf);
   const details: Readonly<Record<string, Members>> = {
+    actions: { checklist: itemsOf('action', 'property') },
     liveness: { excused: events.filter(({ signature }) => signature === 'did not recover') },
     nodes: {
-      checklist: nodeItems,
-      excused: events.filter(({ sentence }) => /^\S+ (?:did not|may) /.test(String(sentence))),
+      checklist: itemsOf('node'),
+      excused: events.filter(({ sentence }) => /^\S+ (?:did not (?:come back|catch up)|may (?:fail|not have caught))/.test(String(sentence))),
     },
   };
   return Object.fromEntries(

@@ -52,6 +52,7 @@ describe('the verdict', () => {
       nodes: ['n1'],
       faults: [],
       required: [],
+      goals: [],
       seed: 1,
     } as unknown as PlanSummary;
     const verdict = conclude(ending('valid', { plan: { ...plan, mutantAdvice: ['a partition'] } }));
@@ -64,9 +65,6 @@ describe('the verdict', () => {
       conclude(ending('valid', { plan: { ...plan, config: { system: './a.mjs' } } })).sentence,
     ).toContain('recorded, system: register, 1 node');
     // Runs of earlier versions have no recorded advice.
-    expect(conclude(ending('valid', { plan })).advice).toEqual([
-      'run faultline fuzz --mutant stale-read, which tests many seeds',
-    ]);
     expect(conclude(ending('invalid', { plan })).conclusion).toBe('violation');
   });
 

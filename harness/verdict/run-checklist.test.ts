@@ -21,7 +21,7 @@ const ending = (validity: Validity, changes: Partial<Ending> = {}): Ending => ({
   ...changes,
 });
 const planWith = (members: object) =>
-  ({ nodes: ['n1'], faults: [], required: ['write'], ...members }) as unknown as PlanSummary;
+  ({ nodes: ['n1'], faults: [], required: ['write'], goals: [], ...members }) as unknown as PlanSummary;
 
 it.each([
   { goals: [{ kind: 'node', name: 'n1' }] },

@@ -70,7 +70,7 @@ it('convicts a healthy majority that served nothing, and knows of its missing fi
   expect(reason).toMatch(
     /^n1 was killed, and has no file .*lost write on key long-2.*a healthy majority served nothing/,
   );
-  expect(excused?.map(({ excuse }) => excuse)).toEqual(['no-failover']);
+  expect(excused?.map(({ excuse }) => excuse)).toEqual(['no-failover', 'unshown-replication']);
 });
 
 it('convicts a follower that stayed behind', async () => {

@@ -1,5 +1,6 @@
 // Runs for tests of reports, with generated histories: one that passes, and one with a stale read.
 
+import { reasonInSentence } from '../../harness/stored/verdict-sentence.ts';
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
@@ -48,6 +49,8 @@ const plan: PlanSummary = {
   workload: 'register',
   model: 'cas-register',
   required: ['read', 'write', 'cas'],
+  additions: [],
+  goals: [],
   environment: 'local',
   system: { name: 'raft-register', version: '0.1.0', fsync: true },
   nodes: ['n1', 'n2', 'n3', 'n4', 'n5'],
@@ -67,13 +70,14 @@ export function runOf(
     Omit<TestRun, 'plan' | 'history'>
   > = {},
 ): TestRun {
-  const { conclusion = 'valid', sentence, plan: planOver, ...rest } = over;
+  const { conclusion = 'valid', sentence = `the sentence for ${conclusion}`, plan: planOver, ...rest } = over;
   const validity = conclusion === 'violation' ? 'invalid' : conclusion === 'valid' ? 'valid' : 'unknown';
+  const checklist = rest.result?.checklist ?? [];
   return {
     plan: { ...plan, ...planOver },
     history,
     result: { validity, summary: 'the parts decide', parts: {} },
-    verdict: { conclusion, sentence: sentence ?? `the sentence for ${conclusion}`, partial: false },
+    verdict: { conclusion, sentence, reason: reasonInSentence(sentence), partial: false, checklist },
     problems: [],
     stages: [
       { stage: 'environment up', ms: 412 },

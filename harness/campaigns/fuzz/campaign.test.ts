@@ -63,7 +63,9 @@ describe('a campaign', () => {
 
   it('needs each fault that the user named to take effect in some trial', () => {
     const partly = validTrial(1, { faults: ['kill', 'pause'], unusedFaults: ['pause'] });
-    const named = { plan: { ...plan, flags: { nemesis: 'kill,pause' } } };
+    const named = {
+      plan: { ...plan, goals: ['kill', 'pause'].map((name) => ({ kind: 'fault', name }) as const) },
+    };
     expect(campaignOf([partly], named).verdict.sentence).toBe(
       'UNKNOWN: no findings in 1 trial; pause never took effect',
     );

@@ -8,7 +8,12 @@ function gateWith(conclusions: readonly (Conclusion | undefined)[], changes: Par
   return gateOf(
     conclusions.map((conclusion, i) => [
       testCase(`c${i}`, { seed: i }),
-      conclusion && attempt(conclusion, { availability: 0.9, recoveryMs: 500 }),
+      conclusion &&
+        attempt(conclusion, {
+          availability: 0.9,
+          recoveryMs: 500,
+          violations: conclusion === 'violation' ? [{ shape: 'stale-read', sentence: 'a stale read' }] : [],
+        }),
     ]),
     changes,
   );

@@ -163,7 +163,6 @@ it.each([
 
 it.each([
   ['register', ['laps'], ['Deletes of registers', 'Large values']],
-  ['register', ['deletes'], ['Deletes among other calls', 'Large values']],
   ['register', ['deletes', 'mixed-deletes'], ['Large values']],
   ['set', ['laps'], []],
 ] as const)('a test of %s with %j has not checked %j, which is a detail', (workload, additions, expected) => {

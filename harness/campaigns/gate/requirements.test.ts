@@ -70,21 +70,6 @@ describe('the tests in which an expected violation occurred', () => {
       'stale-read occurred in 1 of 1 test',
     );
   });
-
-  it('are an upper bound if an earlier version did not record the violation', () => {
-    const policy = policyOf({ workload: 'register' }, { signature: 'stale-read' });
-    expect(
-      detailsOf(
-        gateOf(
-          [
-            [a, invalid()],
-            [b, attempt('valid')],
-          ],
-          { policy },
-        ),
-      ),
-    ).toEqual(['occurred in 1 of 2 tests', 'stale-read occurred in at most 1 of 2 tests']);
-  });
 });
 
 describe('the fuzz trials in which an expected violation occurred', () => {

@@ -31,13 +31,3 @@ it('names the opened files that are different in another checkout, and no others
     'optional.ini (new)',
   ]);
 });
-
-it('reads the inputs of version 0.6.0, which hashed sources whether or not they were opened', async () => {
-  const path = await mkdtemp(join(root, 'run-'));
-  const ofSchema = 'df0ad6e43880f09c90ebf95f19110178aba6890df0010ebda7485029e2b543b4';
-  await writeFile(
-    join(path, 'inputs.json'),
-    JSON.stringify({ '/ci/schema': ofSchema, '/ci/unused.py': '0'.repeat(64) }),
-  );
-  expect(await changedFiles({ path, directory: '/ci' }, await runIn('laptop', []))).toEqual(['unused.py']);
-});

@@ -57,7 +57,7 @@ export interface PlacedRun extends Pick<SimulationFacts, 'directory' | 'project'
 
 /**
  * The files of the earlier run that are different now. A run that differs may not get to open them all, so they are looked up in the
- * later run's project. Those in the working directory are named relative to it. The earliest versions recorded no hashes.
+ * later run's project. Those in the working directory are named relative to it.
  */
 export async function changedFiles(before: PlacedRun, after: PlacedRun): Promise<string[]> {
   const [old = {}, now] = await Promise.all([readInputs(before.path), readInputs(after.path)]);

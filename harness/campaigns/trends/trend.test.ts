@@ -19,7 +19,7 @@ function run({ day, commit, committed, conclusion = 'valid', p50, rate = 100 }: 
     id: `register/${day}`,
     startedAt: dayText(day),
     conclusion,
-    reason: '',
+    reason: conclusion === 'violation' ? 'lost write on key k1: n1 read 1' : '',
     sentence:
       conclusion === 'violation' ? 'INVALID: lost write on key k1: n1 read 1 (9 operations recorded)' : '',
     workload: 'register',

@@ -9,7 +9,6 @@ import { linkCause } from './link-cause.ts';
 
 const explanation =
   '{"format":1,"sentence":"kill n1: a stale read","directory":"d","highlights":[],"diagrams":[],"gaps":[]}';
-/** Format 1, which later versions must keep reading. */
 const stored = `{"format":1,"path":"../why/run 1","explanation":${explanation}}`;
 
 async function directories(): Promise<readonly [original: string, minimized: string]> {

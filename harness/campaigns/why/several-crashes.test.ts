@@ -47,12 +47,18 @@ it('follows the new crash, and not the accepted one before it', async () => {
 });
 
 it('a rerun continues after all known violations but its own, whenever they were seen', async () => {
-  const continueAfter = ['stale-read', 'crash: panic: torn', 'crash: Error: <new>'];
+  const continueAfter = ['stale-read', 'crash: panic: torn', 'crash: Error in apply (a.js:3)'];
   const run = await crashedTwice(continueAfter);
   const configFor = (signature: string) =>
     endingAtViolation({ workload: 'register', continueAfter }, focused(run, signature));
-  expect(configFor('crash: panic: torn').continueAfter).toEqual(['stale-read', 'crash: Error: <new>']);
-  expect(configFor('crash: Error: <new>').continueAfter).toEqual(['stale-read', 'crash: panic: torn']);
+  expect(configFor('crash: panic: torn').continueAfter).toEqual([
+    'stale-read',
+    'crash: Error in apply (a.js:3)',
+  ]);
+  expect(configFor('crash: Error in apply (a.js:3)').continueAfter).toEqual([
+    'stale-read',
+    'crash: panic: torn',
+  ]);
 });
 
 it('a rerun continues after a known kind that also covers another violation', async () => {
@@ -84,9 +90,6 @@ it('follows the violation that is named, and lists the others for a wrong name',
   const run = await crashedTwice(['crashes']);
   for (const signature of ['crash: panic: torn', 'crash: Error in apply (a.js:3)'])
     expect(mainViolation(focused(run, signature))?.signature).toBe(signature);
-  expect(mainViolation(focused(run, 'crash: Error: <new>'))?.signature).toBe(
-    'crash: Error in apply (a.js:3)',
-  );
   expect(() => focused(run, 'crash')).toThrow(/no violation "crash"; it has .*torn.*in apply/);
 });
 

@@ -51,7 +51,6 @@ test('the calls that had an effect, on the nodes that were chosen, until the hea
     nodes: ['n1', 'n2'],
     faults: ['partition', 'pause', 'kill'],
     seed: 7,
-    writtenFor: '0.6',
     lengthMs: 300,
     calls: [start, kill, stop],
   });

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
 import { findingText, parseFinding } from './saved-finding.ts';
 
-/** As the first version with findings wrote it. Later versions have to read it. */
-const format1 = `{
-  "format": 1,
+const text = `{
+  "format": 2,
   "violation": "cut n1 from n2 and n3 while n1 leads, write at n3, read at n1: a stale read",
   "kinds": [ "stale-read" ],
   "failedOn": "2026-12-22",
@@ -20,20 +19,20 @@ const format1 = `{
 }
 `;
 
-it('the first format stays readable, and is written as it was read', () => {
-  const finding = parseFinding(format1, 'x.json');
+it('a finding is written as it was read', () => {
+  const finding = parseFinding(text, 'x.json');
   expect(finding).toMatchObject({ seed: 5, calls: [{ f: 'start-partition', value: 'leader' }, {}] });
-  expect(findingText(finding)).toBe(format1);
+  expect(findingText(finding)).toBe(text);
   const without = { ...finding, calls: [] };
   expect(parseFinding(findingText(without), 'x.json')).toEqual(without);
 });
 
 it.each([
   ['"seed": 5', '"seed": -5', /^x\.json: seed: /],
-  ['"format": 1', '"format": 2', /^x\.json: has format 2, which needs a newer version of Faultline$/],
+  ['"format": 2', '"format": 3', /^x\.json: has format 3, which needs a newer version of Faultline$/],
   ['"faultline test', '"rm', /^x\.json: test: /],
   ['{', '', /^x\.json: is not JSON: /],
   ['"tries"', '"trys"', /^x\.json: /],
 ])('an error names the file and the member: %s as %s', (before, after, message) => {
-  expect(() => parseFinding(format1.replace(before, after), 'x.json')).toThrow(message);
+  expect(() => parseFinding(text.replace(before, after), 'x.json')).toThrow(message);
 });

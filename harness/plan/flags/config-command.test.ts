@@ -53,11 +53,11 @@ describe('the test of a run', () => {
     expect(testOfRun('run', { config, command: 'faultline test other', seed: 3 }).config).toEqual(config);
   });
 
-  it('is parsed from the command of an older run', () => {
+  it('is parsed from its command if it has no config', () => {
     const command = "faultline test echo --bin 'it'\\''s' --seed 7 --timeLimit=2s";
     expect(testOfRun('run', { command, seed: 7 })).toEqual({
       config: { workload: 'echo', bin: "it's", timeLimitMs: 2_000, seed: 7 },
-      identity: ['test', 'echo', '--bin', "it's", '--timeLimit=2s'],
+      identity: ['test', 'echo', '--bin', "it's", '--time-limit', '2s'],
     });
   });
 
@@ -65,7 +65,7 @@ describe('the test of a run', () => {
     [{ command: 'faultline test register --gone=1' }, "run.json is invalid: unknown flag '--gone'"],
     [{ command: 'faultline fuzz --seed 1' }, 'was created from a fuzz trial'],
     [{ command: 'faultline check x.edn' }, 'was not created by "faultline test"'],
-    [{ command: 'faultline test --seed 1' }, 'was created through the library'],
+    [{ command: '' }, 'was created through the library'],
     [{ config: { workload: 'set', yes: true } }, "unknown 'yes'"],
     [{ config: { workload: 'set', system: {} } }, 'must be strings'],
     [{ config: { workload: 'set', nemesis: [1] } }, 'nemesis must be an array of strings'],

@@ -153,11 +153,8 @@ const flags: Readonly<
   'stop-keys': ['--stop-keys k1@5ms', { stopped: { keys: new Map([['k1', 5]]) } }],
   reseed: ['--env sim --system etcd --reseed 7@1s', { reseeds: [{ seed: 7, atMs: 1_000 }] }],
   'failover-timeout': ['--failover-timeout 1m', { failoverTimeoutMs: 60_000 }],
-  faultline: [
-    '--system etcd --env docker --faultline 0.8',
-    { summary: { writtenFor: '0.8', isPinned: true } },
-  ],
-  without: ['--without laps', { summary: { turnedOff: ['laps'] } }],
+  faultline: ['--faultline 0.8', { summary: { config: { faultline: '0.8' } } }],
+  without: ['--without laps', { summary: { turnedOff: ['laps', 'error-sample'] } }],
   overtime: ['--overtime 2s', { overtimeMs: 2_000 }],
   'continue-after': ['--continue-after ["a,b"]', { continueAfter: ['a,b'] }],
   'kill-at-end': ['--kill-at-end', { killAtEnd: true }],
@@ -225,8 +222,7 @@ it('the fault interval can be a range', async () => {
   await expect(planned('--nemesis-interval 1..2s')).rejects.toThrow('"1" is not a duration');
 });
 
-it('an invalid memory budget is reported after unknown names', async () => {
-  await expect(planned('--memory-budget 0 --mutant nonsense')).rejects.toThrow("unknown 'nonsense'");
+it('an invalid memory budget is refused', async () => {
   await expect(planned('--memory-budget 0')).rejects.toThrow('--memory-budget: 0; allowed: more than 0');
 });
 

@@ -28,7 +28,7 @@ function referenceRow(name: string, setting: Setting): string {
 
 function referenceSection(title: string, table: Readonly<Record<string, Setting>>): string {
   const header = '| flag | in a config | meaning | default | used by |\n|---|---|---|---|---|\n';
-  const lines = Object.entries(table).map(([name, setting]) => referenceRow(name, setting));
+  const lines = Object.entries(table).flatMap(([name, row]) => (row.isHidden ? [] : referenceRow(name, row)));
   return `## ${title}\n\n${header}${lines.join('')}\n`;
 }
 

@@ -5,7 +5,7 @@ import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
 import { levelOf } from '../excuses/excuses.ts';
 import { uncheckedFollowers } from '../notes/unchecked-followers.ts';
-import { judgeRecovery } from './recovery.ts';
+import { judgeRecovery, nodeFailure } from './recovery.ts';
 
 const nemesis = (f: string, status: string, evidence = {}) => [
   { process: 'nemesis', f, time: 0, type: 'invoke' } as const,
@@ -69,7 +69,7 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
     'not-shown',
     'real-time',
   ],
-  ['never serves again, even without faults', {}, stops, {}, 'violated'],
+  ['never answers again, even without faults', { error: undefined }, stops, {}, 'violated'],
   ['refuses an action only after a fault', { refusal: 'boom' }, clean, {}, 'violated'],
   ['refuses an action without faults too', { refusal: 'boom' }, refuses, {}, 'met', 'without-faults'],
   ['refuses it for another reason without faults', { refusal: 'locked' }, refuses, {}, 'violated'],
@@ -83,14 +83,11 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
   ],
   ['stops in the quiet time', { isLate: true }, clean, {}, 'violated'],
 ])('a node that %s', (_, lost, facts, more, status, excuse) => {
-  const lostServices = [{ node: 'n1', f: 'write', error: 'boom', ...lost }];
-  const history = History.of([
-    ...nemesis('kill', 'applied'),
-    ...nemesis('await-recovery', 'failed', { lostServices }),
-  ]);
+  const failure = nodeFailure({ node: 'n1', f: 'write', error: 'boom', ...lost });
+  const history = History.of(nemesis('kill', 'applied'));
   const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
   const run = judgedRun({ ...plan, ...more }, history, { exits: [], nodeReturns, ...facts }, false);
-  const { nodes } = judgeRecovery(run);
+  const { nodes } = judgeRecovery(run, [failure]);
   expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
 });
 

@@ -180,7 +180,7 @@ function outageFailure(error: Op['error']): EndFailure {
   return { kind: 'outage', signature: `all calls fail: ${errorKind({ error })}` };
 }
 
-function nodeFailure(lost: Loss): Failure {
+export function nodeFailure(lost: Loss): Failure {
   const { node, f, error, partial, isLate, refusal, rises } = lost;
   const calls = partial === undefined ? 'these calls' : `${partial.failures} of ${partial.calls} such calls`;
   const how = error === undefined ? 'time out' : `fail: ${error}`;
@@ -201,8 +201,7 @@ function nodeFailure(lost: Loss): Failure {
   };
 }
 
-export function judgeRecovery(run: JudgedRun): Recovery {
-  const { all } = failuresAtEnd(run);
+export function judgeRecovery(run: JudgedRun, all: readonly Failure[] = failuresAtEnd(run).all): Recovery {
   const ruleOn: RuleOn = (failure, subject) => {
     const outage =
       subject === 'cluster' ? { nodes: clientNodes(run.plan) } : { ...subject, nodes: [subject.node] };

@@ -276,22 +276,22 @@ it.each([
 ])('whether a test ends after one lap with %s', (_, opening, closing, hasPassed) => {
   const [last, , timeline] = runOf(opening, closing, 1, { sampledLaps: 0 }, { exits: [{ ...exit, at: 97 }] });
   expect(shortfallOf(last, plan, timeline).weighing.hasPassed).toBe(hasPassed);
-  const pinned = { ...plan, additions: ['error-sample'] as const };
-  expect(shortfallOf(last, pinned, timeline).weighing.hasPassed).toBe(hasPassed);
+  const sampling = { ...plan, additions: ['error-sample'] as const };
+  expect(shortfallOf(last, sampling, timeline).weighing.hasPassed).toBe(hasPassed);
 });
 
-it('still weighs a small rise in a run that 0.8.0 has sampled', () => {
-  const risesIn = (facts: object) => {
-    const [last, , timeline] = runOf('+++x|+ +++x|+', '+++++++x +++++++x', 10, facts, {
-      exits: [{ ...exit, at: 97 }],
-    });
-    return named(shortfallOf(last, { ...plan, additions: ['error-sample'] }, timeline).lost);
-  };
-  expect(risesIn({ acceptsUsualErrors: undefined })).toBe('a: a key has changed, b: a key has changed');
-  expect(risesIn({})).toBe('');
+it('accepts a small rise of a usual error', () => {
+  const [last, , timeline] = runOf(
+    '+++x|+ +++x|+',
+    '+++++++x +++++++x',
+    10,
+    {},
+    { exits: [{ ...exit, at: 97 }] },
+  );
+  expect(shortfallOf(last, { ...plan, additions: ['error-sample'] }, timeline).lost).toEqual([]);
 });
 
-it('ends the sample of an unpinned test after six laps', () => {
+it('ends the sample of a test without error-sample after six laps', () => {
   const isSettled = (laps: number, additions: readonly 'error-sample'[]) => {
     const [last, , timeline] = runOf('+ +', '++++++! +', laps, {}, { exits: [{ ...exit, at: 97 }] });
     return shortfallOf(last, { ...plan, additions }, timeline).weighing.isSettled;

@@ -81,12 +81,7 @@ it('blames no adapter for a recording that ended before the first append, and ke
   expect(judgeRaft(broken.findings(), run).judgement?.result.validity).toBe('invalid');
 });
 
-it.each([
-  [undefined, 'valid', ['warning']],
-  ['0.7', 'valid', ['warning']],
-  ['0.8', 'valid', ['warning']],
-  ['0.10', 'invalid', []],
-])('with the version %s, a single voter that asks its learners is %s', (writtenFor, validity, levels) => {
+it('a leader that has asked others needs a second vote, even if a request names them later', () => {
   const c = network();
   const learners = ['n2', 'n3'];
   for (const node of learners) c.ask('n1', node, 1, [0, 0], false);
@@ -94,12 +89,11 @@ it.each([
   const requestedChanges = [{ from: c.events.length, targets: learners }];
   for (const node of learners) c.ask('n1', node, 2, [1, 1]);
   const run = {
-    plan: { writtenFor, faults: [], nodes: [] },
+    plan: { faults: [], nodes: [] },
     timeline: { calls: [] },
   } as unknown as JudgedRun;
-  const { result, excused = [] } = judge(c.findings({ ...circumstancesOf(run), requestedChanges }));
-  expect(result.validity).toBe(validity);
-  expect(excused.filter(({ reason }) => reason.includes('votersOnly')).map(levelOf)).toEqual(levels);
+  const { result } = judge(c.findings({ ...circumstancesOf(run), requestedChanges }));
+  expect(result.validity).toBe('invalid');
 });
 
 it('says where checking ended', () => {

@@ -39,7 +39,7 @@ test.each([
     'a shard without its first line',
     [text(validTrial(4, { totalTrials: 2 }))],
     exitCodes.unknown,
-    'did not run to its end',
+    "does not begin with its campaign's plan",
   ],
   ['a cut line', [shard(1), `${shard(2)}{"seed`], exitCodes.unknown, '1.jsonl ends in the middle of a line'],
   ['an empty file', [shard(1), ''], exitCodes.unknown, '1.jsonl has no trials'],
@@ -75,23 +75,4 @@ test.each([
   ],
 ])('merging %s', async (_, shards, exitCode, sentence) => {
   expect(await merged(...shards)).toEqual({ exitCode, output: expect.stringContaining(sentence) });
-});
-
-test('files of earlier versions merge with a warning, and their findings are grouped', async () => {
-  const old = (seed: number, changes = {}) => ({
-    seed,
-    digest: 'd',
-    simulatedMs: 40_000,
-    events: 1,
-    isUnknown: false,
-    ...changes,
-  });
-  const found = (seed: number) =>
-    old(seed, { finding: { kind: 'violation', summary: `stale read on key k${seed}: …` } });
-  const warning = expect.stringContaining(
-    '0.jsonl is from an earlier version, so its completeness cannot be verified',
-  );
-  expect(await merged(text(old(1)), text(old(2)))).toEqual({ exitCode: exitCodes.valid, output: warning });
-  expect((await merged(text(old(1)), text(old(1)))).exitCode).toBe(exitCodes.unknown);
-  expect((await merged(text(found(1)), text(found(2)))).output).toContain('INVALID: 1 finding in 2 trials');
 });

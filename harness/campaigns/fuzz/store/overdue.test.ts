@@ -49,7 +49,10 @@ it.each([
   ['the fault has just been healed', false, runOf(fault(5, 29.5), ['n1'])],
 ])('if %s, a stopped trial is overdue and keeps its campaign from passing: %s', (_, expected, run) => {
   expect(isOverdue(run)).toBe(expected);
-  const [item] = trialChecklist({ ...run, verdict: {} } as TestRun, { reason: 'stopped', wasHealthy: false });
+  const [item] = trialChecklist({ ...run, verdict: { checklist: [] } } as unknown as TestRun, {
+    reason: 'stopped',
+    wasHealthy: false,
+  });
   expect(item?.obstacle === 'stall').toBe(expected);
 });
 

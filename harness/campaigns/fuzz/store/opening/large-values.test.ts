@@ -17,9 +17,7 @@ const declared = { ...undeclared, largeValueBytes: 70_000 };
 it.each([1, 4])('adds one trial, and changes no other (stretch %i)', (stretch) => {
   const tests = laterTests({ ...declared, stretch });
   const padded = tests.filter(({ config }) => config.largeValueBytes !== undefined);
-  expect(padded).toMatchObject([
-    { parts: ['large values'], config: { workload: 'register', faultline: '0.10' } },
-  ]);
+  expect(padded).toMatchObject([{ parts: ['large values'], config: { workload: 'register' } }]);
   expect(tests.filter((test) => !padded.includes(test))).toEqual(laterTests({ ...undeclared, stretch }));
 });
 

@@ -11,11 +11,11 @@ const search: OpeningSearch = {
   roles: [],
 };
 
-it.each([1, 4])('one trial has the newer pin, and no other changes (stretch %i)', (stretch) => {
+it.each([1, 4])('adds one trial, and changes no other (stretch %i)', (stretch) => {
   const tests = laterTests({ ...search, stretch });
-  const newer = tests.filter(({ config }) => config.faultline === '0.10');
-  expect(newer).toMatchObject([{ parts: ['mixed deletes'], config: { workload: 'register' } }]);
-  expect(tests.filter((test) => !newer.includes(test))).toEqual(
+  const added = tests.filter(({ parts }) => parts.includes('mixed deletes'));
+  expect(added).toMatchObject([{ parts: ['mixed deletes'], config: { workload: 'register' } }]);
+  expect(tests.filter((test) => !added.includes(test))).toEqual(
     laterTests({ ...search, deletesRegisters: false, stretch }),
   );
 });

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { migrateRun } from './run.ts';
+
+const stall = { validity: 'invalid', summary: 'did not recover' };
+const results = { result: { parts: { set: { validity: 'valid' }, liveness: stall } } };
+const migrated = (members: object, faultline = '0.10.0') =>
+  migrateRun({ format: 1, plan: {}, versions: { faultline }, ...members }, results);
+
+it('fills in what the first versions did not record', () => {
+  const run = migrated({
+    unexpectedExits: [{ node: 'n1', code: 1, lastWords: 'oops' }],
+    verdict: { conclusion: 'interrupted', sentence: 'INTERRUPTED: stopped early (3 operations recorded)' },
+  });
+  expect(run).toMatchObject({
+    format: 2,
+    checker: 'set',
+    exits: [{ node: 'n1', code: 1, lastWords: 'oops', stage: 'operations' }],
+    interrupted: true,
+    plan: { additions: [], goals: [] },
+    verdict: { reason: 'stopped early' },
+  });
+  expect(run).not.toHaveProperty('unexpectedExits');
+});
+
+it.each([
+  ['0.4.0', {}, { actions: null, liveness: { ...stall, excused: [] }, nodes: null, costs: null }],
+  ['0.8.0', { isPinned: true }, { liveness: { ...stall, excused: [] }, nodes: null }],
+  ['0.10.0', {}, { costs: null }],
+  ['0.10.0', { isPinned: true }, undefined],
+])('a run of %s with %j keeps the results %j', (version, plan, recorded) => {
+  expect(Object(migrated({ plan }, version)).recordedChecks).toEqual(recorded);
+});
+
+it.each(['whole\n⋮⋮\npart\n⋮\nend', 'whole\n⋮⋮\nend', 'whole\n⋮\nend'])(
+  'keeps one copy of the exception in %j',
+  (lastWords) => {
+    expect(migrated({ exits: [{ lastWords }] })).toMatchObject({ exits: [{ lastWords: 'whole\n⋮\nend' }] });
+  },
+);
+
+it("gives a run's config and command today's names, and the first start that they had", () => {
+  const plan = {
+    faults: [{ name: 'power' }],
+    config: { system: 'redis-multi', without: ['witness-key'] },
+    command: 'faultline test register --system redis-multi',
+  };
+  expect(Object(migrated({ plan })).plan).toMatchObject({
+    config: { system: 'redis', without: ['write-once-keys'], firstStartLoss: true },
+    command: 'faultline test register --system redis --first-start-loss',
+  });
+});
+
+it.each([null, 3, [], { format: 2, unexpectedExits: [] }])('leaves %j to the schema', (stored) => {
+  expect(migrateRun(stored, results)).toBe(stored);
+});
