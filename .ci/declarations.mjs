@@ -3,7 +3,7 @@
 // Loading the whole project into TypeScript takes longer than the rest of the build. Most modules annotate their exports, so their
 // declarations need no type checker. TypeScript infers the others, and sees only the declarations of the modules that they import.
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { isolatedDeclarationSync } from 'rolldown/experimental';
 import ts from 'typescript';
@@ -49,4 +49,10 @@ for (const source of sources) {
   const code = annotatedDeclarations(source) ?? inferredDeclarations(source);
   writeFile(join(dist, relative(root, source).replace(/ts$/, 'd.ts')), code);
   for (const specifier of relativeImports(code)) sources.add(join(dirname(source), specifier));
+}
+
+// Whatever an earlier build left would be packed too.
+for (const file of readdirSync(dist, { recursive: true })) {
+  const isStale = file.endsWith('.d.ts') && !sources.has(join(root, file.replace(/d\.ts$/, 'ts')));
+  if (isStale) rmSync(join(dist, file));
 }

@@ -24,8 +24,7 @@ const publicFiles = [
   'harness/plan/user-objects/adopt.ts',
   'harness/campaigns/fuzz/fuzz-options.ts',
   'harness/campaigns/gate/gate-config.ts',
-  'harness/campaigns/gate/gate.ts',
-  'harness/campaigns/runner/expected-violations.ts',
+  'harness/campaigns/runner/policy.ts',
   // Exported classes, and the arguments of exported functions.
   'harness/library.ts',
   'harness/core/errors.ts',

@@ -31,8 +31,8 @@ it.each([
   ['docs/reference/adapter.md', 'NodeInRole', adapter],
   ['docs/reference/configuration.md', 'GateConfig', 'harness/campaigns/gate/gate-config.ts'],
   ['docs/reference/configuration.md', 'GateTest', 'harness/campaigns/gate/gate-config.ts'],
-  ['docs/reference/configuration.md', 'Policy', 'harness/campaigns/gate/gate.ts'],
-  ['docs/reference/configuration.md', 'ExpectedViolation', 'harness/campaigns/runner/expected-violations.ts'],
+  ['docs/reference/configuration.md', 'Policy', 'harness/campaigns/runner/policy.ts'],
+  ['docs/reference/configuration.md', 'ExpectedViolation', 'harness/campaigns/runner/policy.ts'],
 ])('%s has a row for each field of %s', (page, type, file) => {
   const fields = fieldsOf(file, type);
   expect(fields).not.toEqual([]);

@@ -2,7 +2,6 @@
 
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
@@ -11,6 +10,7 @@ import { systems } from '../../cluster/systems/registry.ts';
 import { courseLabs } from '../templates/course-labs.ts';
 import { goExample } from '../templates/go-example.ts';
 import { linksOf, readDetailPages, readPage, root } from './documents.fixture.ts';
+import { importedPackages } from './imported-packages.fixture.ts';
 import { installPackage, installTimeoutMs } from './package.fixture.ts';
 
 /** Built where there is a C compiler. */
@@ -203,24 +203,30 @@ describe('the packed package', () => {
 
   const readInstalled = (path: string) => readFile(join(directory, 'node_modules/faultline', path), 'utf8');
 
-  /** Earlier releases installed these, so users' code may import them without declaring them. */
-  const releasedDependencies = ['execa', 'fflate', 'tar', 'undici', 'valibot', 'yargs'];
+  it('depends on exactly the packages that its modules, templates and type declarations import', async () => {
+    const { dependencies } = JSON.parse(await readInstalled('package.json'));
+    const imported = new Set<string>();
+    for (const path of paths.filter((each) => /^(?!docs\/).*\.[cm]?[jt]s$/.test(each)))
+      for (const name of importedPackages(path, await readInstalled(path))) imported.add(name);
+    // Bundled libraries try to load the last two, and work without them.
+    const notNeeded = ['faultline', 'vitest', 'source-map-support', 'supports-color'];
+    const others = [...imported].filter((name) => !notNeeded.includes(name));
+    expect(others.toSorted()).toEqual(Object.keys(dependencies));
+  }, 120_000);
 
-  it.each(releasedDependencies)("lets a user's code import %s", async (name) => {
-    const args = ['--input-type=module', '--eval', `import '${name}'`];
-    expect(await execa('node', args, { cwd: directory, reject: false })).toMatchObject({ exitCode: 0 });
+  it('adds at most 12 packages to a project', async () => {
+    const lock = JSON.parse(await readFile(join(root, 'package-lock.json'), 'utf8'));
+    const packages = Object.values<{ readonly dev?: boolean }>(lock.packages);
+    expect(packages.filter(({ dev }) => dev !== true).length).toBeLessThanOrEqual(12);
   });
 
-  it('otherwise depends on exactly the packages that its files import, and bundles none of those', async () => {
-    const dependencies = Object.keys(JSON.parse(await readInstalled('package.json')).dependencies);
-    const modules = paths.filter((path) => /^dist\/.*\.[jt]s$/.test(path));
-    const imports = /(?:^(?:import|export) [^\n]*from |await import\()["']([\w@][\w/-]*)["']/gm;
-    const imported = (await Promise.all(modules.map(readInstalled)))
-      .flatMap((code) => [...code.matchAll(imports)].map(([, name = '']) => name))
-      .filter((name) => !isBuiltin(name) && !['faultline', 'vitest'].includes(name));
-    expect(new Set([...imported, ...releasedDependencies])).toEqual(new Set(dependencies));
-    const bundled = await readInstalled('dist/bundle/LICENSES.txt');
-    expect(dependencies.filter((name) => bundled.includes(`\n${name}: `))).toEqual(releasedDependencies);
+  it('has the licenses of the packages that it bundles, and bundles none of its dependencies', async () => {
+    const { dependencies } = JSON.parse(await readInstalled('package.json'));
+    const licenses = await readInstalled('dist/bundle/LICENSES.txt');
+    const isBundled = (name: string) => new RegExp(`^${name}: `, 'm').test(licenses);
+    const bundled = ['dockerode', 'execa', 'fflate', 'tar', 'undici', 'valibot', 'yargs'];
+    expect(bundled.filter(isBundled)).toEqual(bundled);
+    expect(Object.keys(dependencies).filter(isBundled)).toEqual([]);
   });
 
   it('has the licenses of the C libraries in its binaries', async () => {

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Conclusion } from '../../../checkers/checklist.ts';
+import type { Policy } from '../runner/policy.ts';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
-import type { Gate, Policy } from './gate.ts';
+import type { Gate } from './gate.ts';
 
 function gateWith(conclusions: readonly (Conclusion | undefined)[], changes: Partial<Gate> = {}): Gate {
   return gateOf(

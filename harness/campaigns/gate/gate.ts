@@ -10,8 +10,8 @@ import type { Upgrade } from '../../facts/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { FuzzFlags } from '../fuzz/fuzz-options.ts';
 import type { Attempt } from '../runner/attempt.ts';
-import type { ExpectedViolation } from '../runner/expected-violations.ts';
 import type { Omission } from '../runner/omission.ts';
+import type { Policy } from '../runner/policy.ts';
 import type { Shard } from '../runner/shard.ts';
 import type { Reproduction } from './findings/tries.ts';
 
@@ -89,17 +89,4 @@ export interface TestResult {
    * does.
    */
   readonly attempts: readonly Attempt[];
-}
-
-/** What a passing gate needs besides valid runs. */
-export interface Policy {
-  readonly requiredWorkloads?: readonly string[];
-  readonly requiredFaults?: readonly string[];
-  /** The minimum share of operations that get a response, in every test, from 0 to 1. */
-  readonly minAvailability?: number;
-  /** The maximum time from any heal until throughput is back to 90%. */
-  readonly maxRecoveryMs?: number;
-  readonly expectedViolations?: readonly ExpectedViolation[];
-  /** The ID of the Docker image to be released, such as `sha256:81551dadaee9…`. No test may use a different image. */
-  readonly image?: string;
 }

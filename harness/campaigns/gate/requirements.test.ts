@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { campaignOf, invalidTrial, validTrial } from '../fuzz/campaign.fixture.ts';
-import { acceptanceNote, type ExpectedViolation } from '../runner/expected-violations.ts';
+import { acceptanceNote } from '../runner/expected-violations.ts';
+import type { ExpectedViolation } from '../runner/policy.ts';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';

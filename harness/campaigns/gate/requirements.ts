@@ -4,9 +4,10 @@ import { plural } from '../../../checkers/plural.ts';
 import type { StatusRow } from '../../../reports/html/status-list.ts';
 import { type Campaign, type CampaignFinding, newFindings } from '../fuzz/campaign.ts';
 import { groupFindings } from '../fuzz/finding-groups.ts';
-import { acceptanceNote, accepts, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
+import { acceptanceNote, accepts, isAbout } from '../runner/expected-violations.ts';
+import type { ExpectedViolation, Policy } from '../runner/policy.ts';
 import { imagesOf, missingImage, trialsAcceptedBy, trialsWith } from './conclude-gate.ts';
-import type { Gate, Policy } from './gate.ts';
+import type { Gate } from './gate.ts';
 import { countTests } from './listed-tests.ts';
 import { hasVerdict, percentText, type TestOutcome } from './test-outcome.ts';
 

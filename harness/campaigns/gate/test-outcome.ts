@@ -13,13 +13,9 @@ import {
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { sentences } from '../../plan/settings/value-types.ts';
 import { type Attempt, signatureOf, type Violation } from '../runner/attempt.ts';
-import {
-  acceptanceOf,
-  acceptedNames,
-  type ExpectedViolation,
-  isAbout,
-} from '../runner/expected-violations.ts';
-import type { Gate, Policy, TestCase } from './gate.ts';
+import { acceptanceOf, acceptedNames, isAbout } from '../runner/expected-violations.ts';
+import type { ExpectedViolation, Policy } from '../runner/policy.ts';
+import type { Gate, TestCase } from './gate.ts';
 
 /** `missed-limit`: valid, but it missed a threshold of the policy. `expected`: valid, apart from violations that the policy accepts. */
 export type TestState = Conclusion | 'missed-limit' | 'expected' | 'not-run';

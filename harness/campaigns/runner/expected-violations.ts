@@ -3,26 +3,7 @@
 import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
 import { type Attempt, hasSignature, signatureOf, type Violation, type ViolationName } from './attempt.ts';
-
-/** A known violation. It applies to tests and fuzz trials that match all of the given properties. */
-export interface ExpectedViolation {
-  readonly test?: string;
-  readonly workload?: string;
-  readonly system?: string;
-  readonly environment?: string;
-  readonly fault?: string;
-  /** Faults that must all have taken effect. */
-  readonly faults?: readonly string[];
-  /** Values that the adapter's settings must have, such as `sync=lazy,cache=0`. */
-  readonly settings?: string;
-  /** The kind of violation, such as `stale-read` or `crashes`. Without it and `signature`, only reads of old values are accepted. */
-  readonly kind?: string;
-  /** One finding as a campaign names it, such as `crash: panic: no snapshot`. */
-  readonly signature?: string;
-  readonly reason: string;
-  /** The last day on which it is accepted, such as 2027-03-31. */
-  readonly until: string;
-}
+import type { ExpectedViolation } from './policy.ts';
 
 export interface Acceptance {
   readonly isAccepted: boolean;

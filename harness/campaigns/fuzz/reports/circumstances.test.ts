@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { refuseMisshapenGate } from '../../gate/gate-config.ts';
-import { type ExpectedViolation, isAbout } from '../../runner/expected-violations.ts';
+import { isAbout } from '../../runner/expected-violations.ts';
+import type { ExpectedViolation } from '../../runner/policy.ts';
 import { campaignOf, invalidTrial, plan } from '../campaign.fixture.ts';
 import { Tally } from '../tally.ts';
 import { campaignJunit, campaignSummary } from './formats.fixture.ts';
