@@ -1,4 +1,5 @@
-// Keeps the examples that this version's manual and `init` offer, so that later versions are tested with them. `npm version` runs it.
+// Replaces the kept examples with those that this version's manual and `init` offer, so that the next version is tested with them.
+// `npm version` runs it.
 
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -31,7 +32,7 @@ const outfile = join(dist, 'keep-examples.js');
 await esbuild.build({
   stdin: {
     contents: "export * from './offered-examples.fixture.ts'; export * from './kept-examples.fixture.ts';",
-    resolveDir: join(root, 'harness/released'),
+    resolveDir: join(root, 'harness/repository/manual-examples'),
   },
   outfile,
   bundle: true,
@@ -44,5 +45,6 @@ await esbuild.build({
 const { initExamples, keepExamples, manualExamples } = await import(pathToFileURL(outfile).href);
 rmSync(outfile);
 
-const count = await keepExamples(manifest.version, [...manualExamples(), ...(await initExamples())]);
-process.stdout.write(`Kept ${count} new examples of ${manifest.version} in harness/released/testdata.\n`);
+const examples = [...manualExamples(), ...(await initExamples())];
+await keepExamples(examples);
+process.stdout.write(`Kept ${examples.length} examples of ${manifest.version}.\n`);

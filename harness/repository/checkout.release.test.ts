@@ -2,7 +2,7 @@
 // building.
 
 import { existsSync } from 'node:fs';
-import { appendFile, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { appendFile, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -28,13 +28,14 @@ beforeAll(async () => {
 
 afterAll(() => rm(cwd, { recursive: true, force: true }));
 
-it('keeps the examples of the manual and of init for a release', slow, async () => {
-  const kept = join(cwd, 'harness/released/testdata');
-  await rm(kept, { recursive: true });
-  await mkdir(kept);
+it('replaces the kept examples with those of the manual and of init', slow, async () => {
+  const kept = join(cwd, 'harness/repository/manual-examples/testdata');
+  const unused = join(kept, 'files/unused.mjs');
+  await writeFile(unused, '');
+  await writeFile(join(kept, 'examples.json'), '[]');
   await execa('node', ['.ci/keep-examples.mjs'], { cwd });
-  const { version } = JSON.parse(await readFile(join(cwd, 'package.json'), 'utf8'));
-  const sources = JSON.parse(await readFile(join(kept, `${version}.json`), 'utf8')).map(
+  expect(existsSync(unused)).toBe(false);
+  const sources = JSON.parse(await readFile(join(kept, 'examples.json'), 'utf8')).map(
     (each: { source: string }) => each.source,
   );
   expect(sources).toContain('faultline init --object register');

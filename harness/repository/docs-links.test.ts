@@ -7,7 +7,7 @@ import { anchorsOf, linksOf, readPage, readPages, root } from './documents.fixtu
 
 const directories = ['checkers', 'cluster', 'docker', 'docs', 'harness', 'reports', 'workloads'];
 
-/** Test data includes the examples of released versions, which name the pages of their time. */
+/** Test data includes the examples of the last release, which name the pages of its manual. */
 const files = [
   ...readdirSync(root),
   ...directories.flatMap((top) =>
