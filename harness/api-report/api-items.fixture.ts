@@ -27,8 +27,6 @@ const jsonTypes = {
 export interface Api {
   /** The exports and their types, which include the settings (`TestConfig`, `GateConfig`) and the adapter's fields (`Adapter`). */
   readonly library: readonly ApiItem[];
-  /** Users keep these files in their repositories, so they cannot get a required member. */
-  readonly findings: readonly ApiItem[];
   readonly otherLines: readonly string[];
 }
 
@@ -54,7 +52,6 @@ export function readApi(root: string): Api {
   }
   return {
     library: types.items,
-    findings: json.items.filter(({ line }) => line.startsWith('json finding')),
     otherLines: [
       ...entryPoints.flatMap(({ name, file }) => [
         `import ${name}`,

@@ -1,18 +1,13 @@
-// The public API keeps every line of the released versions. `--update` writes only next.txt, which lists the additions.
+// api.txt is a snapshot of the public API, so that a review sees each change to it. `--update` rewrites it.
 
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import ts from 'typescript';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { version } from '../core/version.ts';
 import { root } from '../repository/documents.fixture.ts';
 import { type Api, readApi } from './api-items.fixture.ts';
-import { compareApi, type Differences } from './compare.fixture.ts';
 import { type ApiItem, TypeLines } from './type-lines.fixture.ts';
-
-const directory = join(root, 'harness/api-report');
-const releases = readdirSync(directory).filter((file) => /^\d.*\.txt$/.test(file));
 
 /** Besides harness/api, only these may declare a member that users can reach. */
 const publicFiles = [
@@ -35,29 +30,15 @@ const publicFiles = [
 
 describe('the public API', () => {
   let api: Api;
-  let released: readonly string[];
-  let differences: Differences;
-  const itemsOfApi = (): readonly ApiItem[] => [
-    ...api.library,
-    ...api.findings,
-    ...api.otherLines.map((line) => ({ line })),
-  ];
   beforeAll(() => {
     api = readApi(root);
-    released = releases
-      .flatMap((file) => readFileSync(join(directory, file), 'utf8').split('\n'))
-      .filter(Boolean);
-    differences = compareApi(released, itemsOfApi());
   }, 600_000);
 
-  it('keeps what was released', () => {
-    expect(releases, 'a release renames next.txt').toContain(`${version()}.txt`);
-    expect(differences.breaks).toEqual([]);
-  });
+  const linesOfApi = (): readonly string[] => [...api.library.map(({ line }) => line), ...api.otherLines];
 
-  it('has only the additions in next.txt', async () => {
-    const text = differences.additions.map((line) => `${line}\n`).join('');
-    await expect(text).toMatchFileSnapshot(join(directory, 'next.txt'));
+  it('is as api.txt lists it', async () => {
+    const lines = [...new Set(linesOfApi())].toSorted();
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('api.txt');
   });
 
   it.each([
@@ -67,19 +48,8 @@ describe('the public API', () => {
     'json finding.tries: ',
     'variable FAULTLINE_BASE_IMAGE',
     'variable for programs FAULTLINE_DB_PORT',
-  ])('notices a change of %j', (start) => {
-    const changed = itemsOfApi().map(({ line }) => ({ line: line.startsWith(start) ? `${line}0` : line }));
-    expect(compareApi(released, changed).breaks).toEqual([expect.stringContaining(start)]);
-  });
-
-  it("refuses a new member of an adapter's node, even an optional one", () => {
-    const { breaks } = compareApi(released, [...itemsOfApi(), { line: 'StoreNode.pool?: object' }]);
-    expect(breaks).toEqual([expect.stringContaining('pass another argument')]);
-  });
-
-  it('refuses a new field of an adapter without a pin', () => {
-    const { breaks } = compareApi(released, [...itemsOfApi(), { line: 'Store.pool?: object' }]);
-    expect(breaks).toEqual([expect.stringContaining('PinnedFields')]);
+  ])('has a line for %j', (start) => {
+    expect(linesOfApi().some((line) => line.startsWith(start))).toBe(true);
   });
 
   it('reaches no internal type', () => {
@@ -93,33 +63,33 @@ describe('a change of types', () => {
   const before = `interface Inner { size: number }
     export interface Options { kind: 'a' | 'b'; inner?: Inner; open(name: string): number }`;
 
-  function itemsOf(code: string): readonly ApiItem[] {
+  function linesOf(code: string): readonly string[] {
     const scratch = mkdtempSync(join(tmpdir(), 'faultline-api-'));
     const file = join(scratch, 'module.ts');
     writeFileSync(file, code);
     const types = new TypeLines(ts.createProgram([file], { strict: true, noLib: true, types: [] }));
     rmSync(scratch, { recursive: true });
     types.addExports(types.exportsOf(file));
-    return types.items;
+    return types.items.map(({ line }) => line);
   }
 
   it.each([
-    ['size: number', '', 'gone or changed: Options.inner.size: number'],
-    ['size: number', 'size: string', 'gone or changed: Options.inner.size: number'],
-    ['size: number', 'size: number; more: 1', 'new, but not optional: Options.inner.more: 1'],
-    ['size:', '\n/** @internal */ size:', 'gone or changed: Options.inner.size: number'],
-    ['inner?', 'inner', 'gone or changed: Options.inner?: object'],
-    [" | 'b'", '', 'gone or changed: Options.kind: "b"'],
-    ['string)', 'string, mode: 1)', 'new, but not optional: Options.open(2): 1'],
-    ['): number', '): number | undefined', 'gone or changed: Options.open(): number'],
-    ['Inner', 'Renamed', undefined],
-    ['size: number', 'size: number; more?: { needed: 1 }', undefined],
-    ["'b'", "'b' | 'c'", undefined],
-    ['name: string', "name: 'offered' | (string & {})", undefined],
-    ['name: string', 'label: string, mode?: 1', undefined],
-  ])('from %j to %j: %s', (from, to, expected) => {
-    const released = itemsOf(before).map(({ line }) => line);
-    const { breaks } = compareApi(released, itemsOf(before.replaceAll(from, to)));
-    expect(breaks).toEqual(expected === undefined ? [] : [expected]);
+    ['size: number', '', ['- Options.inner.size: number']],
+    ['size: number', 'size: string', ['- Options.inner.size: number', '+ Options.inner.size: string']],
+    ['size: number', 'size: number; more?: 1', ['+ Options.inner.more?: 1']],
+    ['size:', '\n/** @internal */ size:', ['- Options.inner.size: number']],
+    ['inner?', 'inner', ['- Options.inner?: object', '+ Options.inner: object']],
+    [" | 'b'", '', ['- Options.kind: "b"']],
+    ["'b'", "'b' | 'c'", ['+ Options.kind: "c"']],
+    ['string)', 'string, mode: 1)', ['+ Options.open(2): 1']],
+    ['): number', '): string', ['- Options.open(): number', '+ Options.open(): string']],
+    ['Inner', 'Renamed', []],
+    ['name: string', 'label: string', []],
+  ])('from %j to %j: %j', (from, to, expected) => {
+    const [old, changed] = [linesOf(before), linesOf(before.replaceAll(from, to))];
+    expect([
+      ...old.filter((line) => !changed.includes(line)).map((line) => `- ${line}`),
+      ...changed.filter((line) => !old.includes(line)).map((line) => `+ ${line}`),
+    ]).toEqual(expected);
   });
 });

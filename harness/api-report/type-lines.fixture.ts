@@ -7,8 +7,6 @@ export interface ApiItem {
   readonly line: string;
   /** The file that declares the member. */
   readonly file?: string | undefined;
-  /** Set if users must supply it: its path, and the path of the object or function to which it belongs. */
-  readonly required?: { readonly path: string; readonly owner: string } | undefined;
 }
 
 /** These are not exported, but occur so often that they are described only once. */
@@ -152,15 +150,12 @@ export class TypeLines {
 
   #addMembers(path: string, type: ts.Type): string {
     const checker = this.#checker;
-    // Users cannot implement a class, so it may gain members.
-    const isClass = ((type.getSymbol()?.flags ?? 0) & ts.SymbolFlags.Class) !== 0;
     for (const member of checker.getPropertiesOfType(type)) {
       if (this.#isHidden(member)) continue;
       const isOptional = (member.flags & ts.SymbolFlags.Optional) !== 0;
       const at = `${path}.${checker.symbolToString(member)}`;
       const file = member.declarations?.[0]?.getSourceFile().fileName;
-      const required = isOptional || isClass ? undefined : { path: at, owner: path };
-      this.#add(at, checker.getTypeOfSymbol(member), { isOptional, file, required });
+      this.#add(at, checker.getTypeOfSymbol(member), { isOptional, file });
     }
     for (const index of checker.getIndexInfosOfType(type))
       this.#add(`${path}[${checker.typeToString(index.keyType)}]`, index.type, {});
@@ -170,8 +165,7 @@ export class TypeLines {
         const declaration = parameter.valueDeclaration as ts.ParameterDeclaration;
         const isOptional = checker.isOptionalParameter(declaration);
         const at = `${path}(${declaration.dotDotDotToken ? '...' : ''}${i + 1})`;
-        const required = isOptional ? undefined : { path: at, owner: path };
-        this.#add(at, checker.getTypeOfSymbol(parameter), { isOptional, required });
+        this.#add(at, checker.getTypeOfSymbol(parameter), { isOptional });
       }
       this.#add(`${path}()`, signature.getReturnType(), {});
     }

@@ -1,11 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readPage } from '../repository/documents.fixture.ts';
 
 it('the manual has a row for each environment variable of the API', () => {
-  const reports = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.txt'));
-  const lines = reports.map((name) => readFileSync(join(import.meta.dirname, name), 'utf8')).join('\n');
+  const lines = readFileSync(join(import.meta.dirname, 'api.txt'), 'utf8');
   const variables = [...lines.matchAll(/^variable .*?(\w+)$/gm)].map(([, name]) => name);
   const [, section = ''] = readPage('docs/reference/settings.md').text.split('## Environment variables');
   const firstCells = section.match(/^\|[^|]+/gm)?.join('') ?? '';
