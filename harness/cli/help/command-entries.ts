@@ -14,12 +14,16 @@ export function formatUsage(command: Command): string {
     const label = isList ? `${positional}...` : positional;
     return missing === undefined ? `[${label}]` : `<${label}>`;
   });
-  const flags = Object.keys(command.flags).length === 0 ? [] : ['[flags]'];
+  const flags = Object.keys(visibleFlags(command)).length === 0 ? [] : ['[flags]'];
   return ['faultline', command.name, ...positionals, ...flags].join(' ');
 }
 
 export function formatSummary({ about }: Command): string {
   return `${about.charAt(0).toUpperCase()}${about.slice(1)}.`;
+}
+
+export function visibleFlags({ flags }: Command): Flags {
+  return Object.fromEntries(Object.entries(flags).filter(([, { isHidden }]) => isHidden !== true));
 }
 
 export function argumentEntries({ positionals }: Command): readonly Entry[] {

@@ -1,11 +1,18 @@
 // Writes the manual's reference of commands from the tables behind `--help`.
 
-import type { Flags } from '../../plan/flags/flag.ts';
+import type { Flag, Flags } from '../../plan/flags/flag.ts';
 import { flagNames } from '../../plan/flags/parse-args.ts';
 import { flagsOf } from '../../plan/flags/test-options.ts';
 import { runningSettings, settings } from '../../plan/settings/settings.ts';
 import { type Command, commandGroups } from '../commands.ts';
-import { argumentEntries, type Entry, flagEntries, formatSummary, formatUsage } from './command-entries.ts';
+import {
+  argumentEntries,
+  type Entry,
+  flagEntries,
+  formatSummary,
+  formatUsage,
+  visibleFlags,
+} from './command-entries.ts';
 import { helpPages } from './help-pages.ts';
 
 const introduction = `# Commands
@@ -33,7 +40,7 @@ export function renderCommandsPage(): string {
 }
 
 function renderCommand(command: Command): readonly string[] {
-  const { flags } = command;
+  const flags = visibleFlags(command);
   const isTesting = testingCommands.includes(command.name);
   const shared = isTesting ? findSettings(flags, '') : [];
   const sharedWithSystem = isTesting ? findSettings(flags, 'with --system: ') : [];
@@ -61,7 +68,9 @@ function findSettings(flags: Flags, prefix: string): readonly string[] {
 /** Names the settings that the command takes, or else the fewer that it lacks. */
 function describeSettings(shared: readonly string[], flags: Flags): string {
   const accepted = flagNames(flags);
-  const lacking = Object.keys(settingFlags).filter((name) => !accepted.includes(`--${name}`));
+  const lacking = Object.entries<Flag>(settingFlags)
+    .filter(([name, { isHidden }]) => isHidden !== true && !accepted.includes(`--${name}`))
+    .map(([name]) => name);
   if (shared.length < lacking.length)
     return `It also takes these [test settings](settings.md): ${listFlags(shared)}.`;
   const exceptions = lacking.length === 0 ? '' : ` except ${listFlags(lacking)}`;

@@ -38,7 +38,11 @@ describe.each(commands)('faultline $name', ({ name, flags }) => {
 
   it('--help-all shows every flag once', async () => {
     const { stdout } = await project.start(name, '--help-all');
-    expect(flagsIn(stdout).sort()).toEqual(Object.keys(flags).sort());
+    expect(flagsIn(stdout).sort()).toEqual(
+      Object.keys(flags)
+        .filter((flag) => flags[flag]?.isHidden !== true)
+        .sort(),
+    );
   });
 });
 

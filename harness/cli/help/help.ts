@@ -6,7 +6,7 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { runnable, wrappedProse } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';
 import { type Command, commandGroups, commands } from '../commands.ts';
-import { argumentEntries, flagEntries, formatSummary, formatUsage } from './command-entries.ts';
+import { argumentEntries, flagEntries, formatSummary, formatUsage, visibleFlags } from './command-entries.ts';
 import { type Example, firstExamples, helpPages, mainCommands } from './help-pages.ts';
 import { nameSection } from './name-section.ts';
 
@@ -51,7 +51,8 @@ function manualLine(): string {
 }
 
 export function commandHelp(command: Command, showsAll: boolean): string {
-  const { name, flags, groups = {} } = command;
+  const { name, groups = {} } = command;
+  const flags = visibleFlags(command);
   const { examples = [], commonFlags } = helpPages[name] ?? {};
   const columns = helpWidth();
   const described = argumentEntries(command);

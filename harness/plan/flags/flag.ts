@@ -15,6 +15,8 @@ export interface Flag<Value = unknown> {
   readonly missing?: string;
   /** A positional argument that takes several values. */
   readonly isList?: true;
+  /** It is accepted, but left out of the help. */
+  readonly isHidden?: true;
 }
 
 export type Flags = Readonly<Record<string, Flag>>;
