@@ -25,7 +25,7 @@ export function crashLog(file: string, start: number): string {
   return crashExcerpt(logTail(file, start, crashReportBytes));
 }
 
-const partSeparator = /\n⋮+\n/;
+const partSeparator = '\n⋮\n';
 /** How many lines are kept at each end of a long exception. */
 const linesAtEachEnd = 100;
 /** Includes the source line that Node.js quotes. */
@@ -52,7 +52,7 @@ export function crashExcerpt(log: string): string {
     )
     .map((line) => line.slice(0, 500))
     .join('\n');
-  return `${exception}\n⋮\n${end}`;
+  return exception + partSeparator + end;
 }
 
 /** A long crash report has its reason at the top, so that is kept too. */
