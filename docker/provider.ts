@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { errorMessage } from '../checkers/error-message.ts';
 import { Ledger, runMark } from '../harness/core/clean-up/ledger.ts';
 import { defined } from '../harness/core/defined.ts';
-import type { Environment, EnvironmentProvider, NodeSoftware } from '../harness/core/environment.ts';
+import type { Environment, EnvironmentProvider } from '../harness/core/environment.ts';
 import { EnvironmentError, ImpossibleFaultError, throwIfAborted } from '../harness/core/errors.ts';
 import { whyNoSyscallFault } from '../harness/core/syscall-faults.ts';
 import { FirewallNet } from '../harness/network/links/firewall-net.ts';
@@ -21,13 +21,11 @@ import { undoOf } from './engine/leftovers.ts';
 import { makeNetwork } from './engine/make-network.ts';
 import { currentOwner } from './engine/owner.ts';
 import { startReaper } from './engine/reaper-connection.ts';
-import type { Software } from './images/image-inputs.ts';
 import { prepareImages } from './images/run-images.ts';
 import { type Helper } from './links/helper-container.ts';
 import { type ClockRequest, clockRequest } from './machines/clock/clock-request.ts';
 import { faketimeRefusal, whyPackageOutOfReach } from './machines/clock/faketime-reach.ts';
 import { probeCgroups } from './probe-cgroups.ts';
-import { softwareNamed } from './released/software-names.ts';
 import {
   type DockerOptions,
   makeDisks,
@@ -51,8 +49,7 @@ export function dockerEnvironment(options: DockerOptions = {}): EnvironmentProvi
 /** What is known before an image is built. */
 function whyNoClock(request: ClockRequest | undefined, software: Wanted['software']): string | undefined {
   if (request?.whyFaketime === undefined) return undefined;
-  const installed = softwareOf(software);
-  const reason = installed === 'register' ? undefined : whyPackageOutOfReach(installed);
+  const reason = software && whyPackageOutOfReach(software);
   return reason && faketimeRefusal(reason, request.whyFaketime);
 }
 
@@ -71,7 +68,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   refuseImpossibleClock(wanted, engines);
   const [engine, ...others] = engines;
   if (engine.config.problem !== undefined) note(engine.config.problem);
-  const software = softwareOf(wanted.software);
+  const software = wanted.software ?? 'register';
   const containers = software === 'register' ? undefined : software.containers;
   const mount = mountOf(wanted, engine);
   const directory = resolve(wanted.directory);
@@ -188,11 +185,6 @@ function createTap(
       };
     }),
   );
-}
-
-function softwareOf(wanted: string | NodeSoftware | undefined): Software {
-  if (wanted === undefined) return 'register';
-  return typeof wanted === 'string' ? softwareNamed(wanted) : wanted;
 }
 
 function validateNodes(nodes: readonly string[]): void {

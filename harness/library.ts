@@ -5,15 +5,13 @@ import './core/require-node.ts';
 
 import { storeSystem as adapterToSystem } from '../cluster/adapter/store-system.ts';
 import { verdictText } from '../reports/model/verdict/verdict-text.ts';
-import type { Store, StoreNode } from './api/adapter.ts';
-import type { StoreWithRoles } from './api/adapter-roles.ts';
+import type { StoreNode } from './api/adapter.ts';
+import type { Adapter } from './api/adapter-actions.ts';
 import type { EnvironmentProvider, LocalOptions } from './api/environment.ts';
-import type { PinnedAdapter } from './api/pinned-adapter.ts';
 import type { RunOptions, TestRun } from './api/run.ts';
 import type { System } from './api/system.ts';
 import { fullVerdict } from './campaigns/gate/assert-linearizable.ts';
 import { type ConfigFile, type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
-import { upWithExcuseExits } from './controller/released/excuse-exits.ts';
 import { guardExit } from './core/process/exit-guard.ts';
 import { localEnvironment as localProvider } from './environments/local/provider.ts';
 import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config/config-shape.ts';
@@ -39,8 +37,8 @@ export { KvStore } from '../checkers/objects/kv/specification/kv-store.ts';
 export { verifyKvWitness } from '../checkers/objects/kv/specification/verify-witness.ts';
 export { OnlineChecker, type OnlineOptions, type OnlineVerdict } from '../checkers/online/online-checker.ts';
 export type { CheckerSpec } from '../checkers/registry.ts';
-export type { NodeLike as StoreNode, Store, StoreEndpoint, StoreStatus } from './api/adapter.ts';
-export type { ActionContext, Adapter } from './api/adapter-actions.ts';
+export type { Store, StoreEndpoint, StoreNode, StoreStatus } from './api/adapter.ts';
+export type { ActionContext, Adapter, Adapter as PinnedAdapter } from './api/adapter-actions.ts';
 export type { StoreRole, StoreWithRoles } from './api/adapter-roles.ts';
 export { defineAdapter } from './api/define-adapter.ts';
 export type { Environment, EnvironmentProvider } from './api/environment.ts';
@@ -56,11 +54,11 @@ export { Stream } from './core/random.ts';
 export * from './generator/parts.ts';
 export { imperfect, perfect, perfectInfo, quick, simulate } from './generator/simulate.ts';
 
-export type { AdapterConfig, PinnedAdapter, TestConfig };
+export type { AdapterConfig, TestConfig };
 
 /** Turns an adapter into a `System`. `directory` contains the store's binary and everything that it needs. `image` replaces the image of the newest version. */
-export function storeSystem<Connection = StoreNode>(
-  adapter: Store<Connection> | StoreWithRoles<Connection> | PinnedAdapter<Connection>,
+export function storeSystem<Connection = StoreNode, State = unknown>(
+  adapter: Adapter<Connection, State>,
   directory?: string,
   image?: string,
 ): System {
@@ -69,8 +67,7 @@ export function storeSystem<Connection = StoreNode>(
 
 /** The environment that runs each node as a child process on this machine. */
 export function localEnvironment(options?: LocalOptions): EnvironmentProvider {
-  const local = localProvider(options);
-  return { ...local, up: (asked) => upWithExcuseExits(local, asked) };
+  return localProvider(options);
 }
 
 /** Without the members of `Other`, which a plain union would let through. */
@@ -103,20 +100,6 @@ export function defineConfig(
  * a cluster that did not start, is reported in the verdict. Until it resolves, uncaught errors do not exit the process; errors
  * from client code are recorded as notes on the run.
  */
-// A function of the type `typeof run` gets its parameters' types only if all signatures have the same type parameters.
-// oxlint-disable-next-line no-unnecessary-type-parameters
-export function run<_Erased = never>(
-  config: TestConfig | AdapterConfig,
-  options?: RunOptions,
-): Promise<{ readonly run: TestRun; readonly folder: string }>;
-// `Parameters<typeof run>` and generic wrappers get the last signature, with `unknown` for `Erased`. Programs both give its
-// configuration an adapter, and use it as a `TestConfig`, which only `any` allows. A direct call has `never` there.
-// oxlint-disable-next-line no-unnecessary-type-parameters
-export function run<Erased = never>(
-  // oxlint-disable-next-line no-explicit-any
-  config: Omit<TestConfig, 'system'> & { readonly system?: unknown extends Erased ? any : never },
-  options?: RunOptions,
-): Promise<{ readonly run: TestRun; readonly folder: string }>;
 export async function run(
   config: TestConfig | AdapterConfig,
   options: RunOptions = {},

@@ -25,8 +25,6 @@ export interface LoadedHistory {
   readonly areClientsUnknown?: boolean;
   /** The line on which an event begins, by its index. */
   readonly lineOf?: (event: number) => number;
-  /** @deprecated Never set. */
-  readonly initial?: { readonly value: Json };
   /** @internal The calls show that null stands for an absent key. */
   readonly isNullAbsent?: true;
   /** Why this history cannot be checked. It can still be converted. */

@@ -22,8 +22,6 @@ export interface OnlineOptions {
   readonly configurations?: number;
   /** The number of ops kept for all keys together; 50,000 by default. Beyond it, the older half is dropped. */
   readonly kept?: number;
-  /** Has no effect. Accepted for compatibility with earlier versions. */
-  readonly keptOfKey?: number;
   /** Check at every completion, for tests. */
   readonly sweepAlways?: boolean;
 }
@@ -57,7 +55,7 @@ const SHRINK_MS = 1_000;
  */
 export class OnlineChecker<State> implements LiveChecker {
   readonly #model: Model<unknown>;
-  readonly #options: Required<Omit<OnlineOptions, 'keptOfKey'>>;
+  readonly #options: Required<OnlineOptions>;
   readonly #keys = new Map<string | undefined, KeyState>();
   readonly #unchecked = new Set<KeyState>();
   #verdict: OnlineVerdict = { validity: 'valid so far', sentence: 'no violation so far' };

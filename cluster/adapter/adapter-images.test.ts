@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { unknownFieldWarnings } from '../released/adapter/unknown-fields.ts';
 import type { Store } from './adapter.ts';
 import { adapterSoftware } from './adapter-images.ts';
 
@@ -34,14 +33,4 @@ describe('the image of each version', () => {
   ])('%j with --image %s is rejected', (fields, override, reason) => {
     expect(() => imagesByVersion(fields, override)).toThrow(reason);
   });
-});
-
-it('warns about an unknown field only if it resembles one that is not set', () => {
-  const store = { name: 'db', read() {}, imgae: '', dockerImage: '', Dockerfile: '', reads: 0, helpers: {} };
-  const warnings = unknownFieldWarnings(Object.create(store) as typeof store);
-  expect(warnings.map((text) => text.match(/'\w+'/g)?.join(' '))).toEqual([
-    "'imgae' 'image'",
-    "'dockerImage' 'image'",
-    "'Dockerfile' 'dockerfile'",
-  ]);
 });

@@ -15,7 +15,6 @@ import type { ErrorLists } from './actions/error-outcomes.ts';
 import { isListedInLog } from './actions/listed-in-log.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { adapterSoftware } from './adapter-images.ts';
-import type { AdapterReading } from './adapter-reading.ts';
 import { openStoreClient } from './clients/adapter-client.ts';
 import { withNodeNames } from './clients/answering-node.ts';
 import { describeResult, registerKinds } from './clients/call-results.ts';
@@ -44,7 +43,6 @@ interface AdapterOptions {
 /** The adapter must have passed `validateStore`. See `storeSystem` for the options. */
 export function adapterSystem<Connection = StoreNode>(
   given: Store<Connection>,
-  { actions: declared, wrapPoll, hasStrictSettings = false }: AdapterReading,
   { directory, image, placement }: AdapterOptions,
 ): RoleSystem {
   const pool = given.client && new ClientPool(given as unknown as Store);
@@ -62,7 +60,7 @@ export function adapterSystem<Connection = StoreNode>(
     Object.keys({ ...calls, ...(object === 'kv' && 'watch' in calls && { poll: true }) }),
   ]);
   const { software, ...releases } = adapterSoftware(given, directory, image);
-  const cluster = new StoreCluster(store, ports, releases, placement, wrapPoll);
+  const cluster = new StoreCluster(store, ports, releases, placement);
   const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
   const seen = observations(store, cluster);
 
@@ -81,7 +79,7 @@ export function adapterSystem<Connection = StoreNode>(
         choose: (node, version) => void cluster.versions.set(node, version),
       },
     }),
-    ...settingsOf(store, cluster, hasStrictSettings),
+    ...settingsOf(store, cluster),
     programs: programsOf(cluster),
     assertionOutput: readAssertionOutput,
     commandWords: () => [...cluster.commandWords],
@@ -125,7 +123,7 @@ export function adapterSystem<Connection = StoreNode>(
       await node.signal('SIGTERM');
     },
   };
-  return withActions(system, declared, { adapter: given, cluster, placement, directory });
+  return withActions(system, { adapter: given, cluster, placement, directory });
 }
 
 function programsOf<Connection>(cluster: StoreCluster<Connection>): NonNullable<RoleSystem['programs']> {
@@ -148,8 +146,8 @@ function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): 
     ...(store.raft === true && { raft: true }),
     ...((store.availableWithMajority ?? store.raft) === true && { availableWithMajority: true }),
     ...(store.strictCas && { strictCas: true }),
-    ...(Array.isArray(store.protoFiles) && {
-      protoFiles: store.protoFiles.map((file: string) => resolve(directory, file)),
+    ...(store.protoFiles && {
+      protoFiles: store.protoFiles.map((file) => resolve(directory, file)),
     }),
     ...(store.raftMessage && {
       raftMessage: (message, label) => store.raftMessage?.(Object(message), label) as Json | undefined,
@@ -158,15 +156,9 @@ function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): 
 }
 
 /** Adds the object `actions` if the adapter has any. */
-function withActions<Connection>(
-  system: RoleSystem,
-  declared: AdapterReading['actions'],
-  parts: ActionSystem<Connection>,
-): RoleSystem {
-  if (declared === undefined) return system;
-  const steps = declared.problem === undefined ? declaredSteps(parts.adapter).map(({ step }) => step) : [];
-  const adapterSteps = { steps, ...declared };
-  if (steps.length === 0) return { ...system, adapterSteps };
+function withActions<Connection>(system: RoleSystem, parts: ActionSystem<Connection>): RoleSystem {
+  const steps = declaredSteps(parts.adapter).map(({ step }) => step);
+  if (steps.length === 0) return system;
   const opener =
     (other: RoleSystem['openClient'], keepsConnection: boolean): RoleSystem['openClient'] =>
     (node, signal, object) =>
@@ -175,11 +167,11 @@ function withActions<Connection>(
         : other(node, signal, object);
   return {
     ...system,
-    adapterSteps,
+    adapterSteps: steps,
     listsOutage: (text) => isListedInLog(text, (parts.adapter as ErrorLists).outageErrors),
     objects: { ...system.objects, [actions]: steps.map(({ name }) => name) },
     openClient: opener(system.openClient.bind(system), false),
-    // Findings from versions up to 0.8 have `--keep-connections` even if a failed action leaves its transaction open.
+    // A failed action may leave its transaction open, unless the adapter rolls back.
     ...(system.openKeptClient && {
       openKeptClient: opener(system.openKeptClient, system.rollsBack === true),
     }),
@@ -294,12 +286,11 @@ function patternOf(line: string | RegExp): RegExp {
 function settingsOf<Connection>(
   { settings: choices }: Store<Connection>,
   cluster: StoreCluster<Connection>,
-  isStrict: boolean,
 ): Pick<RoleSystem, 'settings' | 'readSettings'> {
   const reads = new Set<string>();
   const choose = (values: StoreNode['settings']): void => {
     reads.clear();
-    cluster.settings = watchedSettings(values, reads, isStrict);
+    cluster.settings = watchedSettings(values, reads);
   };
   choose(cluster.settings);
   return { ...(choices && { settings: { choices, choose } }), readSettings: () => [...reads] };

@@ -1,24 +1,16 @@
 // The names of an adapter's fields, and suggestions for other names.
 
+import type { Adapter } from '../../harness/api/adapter-actions.ts';
 import { nearestWord } from '../../harness/core/nearest-word.ts';
 import { actionFields } from './actions/declared-steps.ts';
-import type { Store } from './adapter.ts';
-import { fieldShapes, firstFunctions, pinOnlyShapes } from './field-shapes.ts';
+import { fieldShapes } from './field-shapes.ts';
 import { systemFields } from './roles/role-fields.ts';
 
-/** The fields that describe a store's nodes and clients. */
-export const storeFields: readonly string[] = ['name', ...firstFunctions, ...Object.keys(fieldShapes)].filter(
-  (field) => !actionFields.includes(field),
-);
-export const layoutFields: readonly string[] = ['roles', 'compose', 'clients'];
-export const adapterFields: readonly string[] = [
-  ...storeFields,
-  ...layoutFields,
-  ...actionFields,
-  ...Object.keys(pinOnlyShapes),
-  'faultline',
-  'own',
-];
+const storeFields = ['name', 'faultline', 'own', ...Object.keys(fieldShapes)];
+/** A role has no value of its own for these. */
+const topLevelFields: readonly string[] = [...systemFields, ...actionFields];
+
+export const adapterFields: readonly string[] = [...storeFields, 'roles', 'compose', 'clients'];
 export const roleFields: readonly string[] = [
   'count',
   'services',
@@ -26,18 +18,19 @@ export const roleFields: readonly string[] = [
   'oneShot',
   'standIn',
   'restart',
-  ...storeFields.filter((field) => !systemFields.some((each) => each === field)),
-  'own',
+  ...storeFields.filter((field) => !topLevelFields.includes(field)),
 ];
 
 /** Names that other tools use for an adapter's fields. */
-const synonyms: Readonly<Record<string, keyof Store>> = {
+const synonyms: Readonly<Record<string, keyof Adapter & string>> = {
   dockerImage: 'image',
   containerImage: 'image',
   baseImage: 'image',
   isLeader: 'leads',
   compareAndSet: 'cas',
   compareAndSwap: 'cas',
+  invariants: 'always',
+  properties: 'always',
 };
 
 export function fieldMeantBy(name: string, fields: readonly string[]): string | undefined {

@@ -1,6 +1,7 @@
 // The documented shape of each adapter field.
 // A shape is about types. A wrong value of the right type, such as a reserved port name, is an error in validate-adapter.ts.
 
+import type { ActionFields } from '../../harness/api/adapter-actions.ts';
 import { valueBytesRange } from '../../harness/facts/large-values/large-keys.ts';
 import type { Store } from './adapter.ts';
 
@@ -9,19 +10,11 @@ type Fields = Readonly<Record<string, unknown>>;
 interface Shape {
   /** Completes the words "expected …". */
   readonly expected: string;
-  readonly matches: (value: unknown, owner: Fields) => boolean;
+  readonly matches: (value: unknown, owner: Pick<Partial<Store>, 'client'>) => boolean;
 }
 export type Shapes = Readonly<Record<string, Shape>>;
 
-/** These have always been reserved, so validate-adapter.ts checks them, with or without a pin. */
-export const firstFunctions = ['start', 'connect', 'disconnect', 'read', 'write', 'cas', 'leads'] as const;
-type PinOnlyField = 'delete' | 'maxValueBytes';
-type ShapedField =
-  | Exclude<keyof Store, 'name' | 'faultline' | 'own' | PinOnlyField | (typeof firstFunctions)[number]>
-  | 'actions'
-  | 'always'
-  | 'eventually'
-  | 'outageErrors';
+type ShapedField = Exclude<keyof Store, 'name' | 'faultline' | 'own'> | keyof ActionFields;
 
 const isString = (value: unknown): boolean => typeof value === 'string';
 const isFunction = (value: unknown): boolean => typeof value === 'function';
@@ -34,7 +27,7 @@ const isRecordOf = (value: unknown, matches: (member: unknown) => boolean): bool
   !(Symbol.iterator in value) &&
   Object.values(value).every(matches);
 
-export const aFunction: Shape = { expected: 'a function', matches: isFunction };
+const aFunction: Shape = { expected: 'a function', matches: isFunction };
 const aBoolean: Shape = { expected: 'true or false', matches: (value) => typeof value === 'boolean' };
 const aString = (example: string): Shape => ({
   expected: `a string, such as '${example}'`,
@@ -57,8 +50,9 @@ const steps: Shape = {
     ),
 };
 
-/** The compiler notices a field of `Store` that is missing here. */
+/** The compiler notices a field that is missing here. */
 export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
+  start: aFunction,
   ports: strings('admin'),
   usualPorts: {
     expected: 'port numbers by name, such as { client: 6379 }',
@@ -104,6 +98,7 @@ export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
   finishJoin: aFunction,
   prepareLeader: aFunction,
   isComplete: aFunction,
+  leads: aFunction,
   status: aFunction,
   leave: aFunction,
   rejoin: aFunction,
@@ -112,6 +107,19 @@ export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
   transferLeadership: aFunction,
   takeSnapshot: aFunction,
   logEnd: aFunction,
+  connect: aFunction,
+  disconnect: aFunction,
+  read: aFunction,
+  write: aFunction,
+  cas: aFunction,
+  delete: {
+    expected: 'a function, or true if the client process or objects.register has that call',
+    matches: (value) => isFunction(value) || typeof value === 'boolean',
+  },
+  maxValueBytes: {
+    expected: `an integer of at least ${valueBytesRange.min}, such as 1_000_000`,
+    matches: (value) => Number.isSafeInteger(value) && Number(value) >= valueBytesRange.min,
+  },
   answeredBy: aFunction,
   client: aFunction,
   faults: {
@@ -129,39 +137,19 @@ export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
         isFunction(client) ? isListOf(calls, isString) : isRecordOf(calls, isFunction),
       ),
   },
+  state: {
+    expected: 'a function, since each run needs its own, such as () => ({ accepted: [] })',
+    matches: isFunction,
+  },
   actions: steps,
   always: steps,
   eventually: steps,
   outageErrors: errors("['no leader', 429]"),
 };
 
-/** Without a pin, a member with one of these names is the adapter's own, whatever its shape. */
-export const pinOnlyShapes: Readonly<Record<PinOnlyField, Shape>> = {
-  delete: {
-    expected: 'a function, or true if the client process or objects.register has that call',
-    matches: (value) => isFunction(value) || typeof value === 'boolean',
-  },
-  maxValueBytes: {
-    expected: 'an integer of at least 16, such as 1_000_000',
-    matches: (value) => Number.isSafeInteger(value) && Number(value) >= valueBytesRange.min,
-  },
-};
-
-const { ports: _, ...inheritedFields } = fieldShapes;
-/** The fields that the first roles did not have, and those that a role shares with its adapter. */
-export const roleFieldShapes: Shapes = {
-  ...inheritedFields,
-  restart: aString('unless-stopped'),
-  standIn: aBoolean,
-};
-
-/** The fields that are set, but do not have their shape. */
-export function misshapenFields(owner: object, shapes: Shapes = fieldShapes): readonly string[] {
-  const fields = owner as Fields;
-  return Object.entries(shapes)
-    .filter(([field, { matches }]) => fields[field] !== undefined && !matches(fields[field], fields))
-    .map(([field]) => field);
-}
+const { ports: _, ...inheritedShapes } = fieldShapes;
+/** validate-roles.ts checks the fields that only a role has, and its `ports`, which may also be numbers. */
+export const roleFieldShapes: Shapes = inheritedShapes;
 
 export function isRecord(value: unknown): value is Fields {
   return Object.prototype.toString.call(value) === '[object Object]';

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { clientCode } from '../../harness/core/client-code.ts';
 import type { Store } from './adapter.ts';
-import { deleteOf } from './clients/register-delete.ts';
 import { withMembers } from './with-members.ts';
 
 const functions = [
@@ -14,6 +13,7 @@ const functions = [
   'read',
   'write',
   'cas',
+  'delete',
   'leads',
   'status',
   'logEnd',
@@ -45,8 +45,7 @@ export function labelCalls(store: Store, file: string): Store {
     places.set(labelledCall, place);
     return labelledCall;
   };
-  const names = deleteOf(store) === undefined ? functions : [...functions, 'delete' as const];
-  const own = names.flatMap((name) => {
+  const own = functions.flatMap((name) => {
     const call = store[name] as AnyFunction | undefined;
     return typeof call === 'function' ? [[name, labelled(name, call)]] : [];
   });

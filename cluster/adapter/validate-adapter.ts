@@ -1,11 +1,11 @@
-// Validates an adapter before any of its functions is called.
+// Validates the values of an adapter's fields, which have their shapes, before any of its functions is called.
 
 import { isImageName } from '../../harness/core/images/image-name.ts';
+import { hasSteps } from './actions/declared-steps.ts';
 import type { Store } from './adapter.ts';
 import { isImageVersion } from './adapter-images.ts';
-import type { AdapterReading } from './adapter-reading.ts';
-import { firstFunctions } from './field-shapes.ts';
 import { findFaultError } from './nodes/store-faults.ts';
+import { ifOwnAdvice } from './own-advice.ts';
 
 export const minimalAdapter = 'an adapter needs a name and the functions start, read and write';
 /** Functions that are useless without another one. */
@@ -22,18 +22,13 @@ const reserved = ['client', 'peer', 'name'];
 type Fields = Readonly<Record<string, unknown>>;
 
 /** A clause without its subject, or `undefined` if the store is valid. */
-export function validateStore(adapter: object, actions?: AdapterReading['actions']): string | undefined {
+export function validateStore(adapter: object): string | undefined {
   const store = adapter as Fields;
-  if (typeof store['name'] !== 'string' || store['name'] === '')
-    return `must have a name that is a string; ${minimalAdapter}`;
-  const servesOthers =
-    store['objects'] !== undefined || store['client'] !== undefined || actions?.runsByDefault === true;
+  const servesOthers = store['objects'] !== undefined || store['client'] !== undefined || hasSteps(adapter);
   const servesRegister = store['read'] !== undefined || store['write'] !== undefined;
   const required = ['start', ...(servesOthers && !servesRegister ? [] : ['read', 'write'])];
   const missing = required.find((name) => typeof store[name] !== 'function');
   if (missing !== undefined) return `is missing the function ${missing}; ${minimalAdapter}`;
-  const odd = firstFunctions.find((name) => store[name] !== undefined && typeof store[name] !== 'function');
-  if (odd !== undefined) return `has a ${odd} that is not a function`;
   const lonely = Object.entries(companions).find(
     ([name, other]) => store[name] !== undefined && store[other] === undefined,
   );
@@ -43,14 +38,13 @@ export function validateStore(adapter: object, actions?: AdapterReading['actions
     findPatternError(store) ??
     findImageError(store) ??
     findPortError(store['ports']) ??
-    findVersionError(store['versions']) ??
+    findVersionsError(store['versions']) ??
     findSettingError(store['settings']) ??
-    (actions?.runsByDefault === true ? actions.problem : undefined) ??
-    findFaultError(store['faults'])
+    findFaultError((adapter as Store).faults)
   );
 }
 
-/** For a pinned adapter whose fields have their shapes. */
+/** For the fields that extend the register's calls. */
 export function findRegisterError(store: Omit<Store, 'start'>): string | undefined {
   const field = (['delete', 'maxValueBytes'] as const).find((name) => store[name]);
   if (field === undefined) return undefined;
@@ -58,7 +52,7 @@ export function findRegisterError(store: Omit<Store, 'start'>): string | undefin
   const hasClient = store.client !== undefined;
   const hasDefaultRegister = hasClient ? store.objects === undefined : store.write !== undefined;
   if (listed === undefined && !hasDefaultRegister)
-    return `has ${field}, which is for registers and requires read and write`;
+    return `has ${field}, which is for registers and requires read and write. ${ifOwnAdvice(store, field)}`;
   if (hasClient && typeof store.delete === 'function')
     return 'has both client and the function delete; handle the call in the client process, and write delete: true';
   if (!hasClient && store.delete === true && !Object.hasOwn(listed ?? {}, 'delete'))
@@ -83,7 +77,7 @@ function findImageError({ image }: Fields): string | undefined {
 }
 
 /** Versions are written as `upgrade:1.4..1.5,kill`. */
-function findVersionError(versions: unknown): string | undefined {
+function findVersionsError(versions: unknown): string | undefined {
   if (!Array.isArray(versions)) return undefined;
   const wrong = versions.find(
     (one: string, i) =>

@@ -5,7 +5,6 @@ import { request } from './store.mjs';
 const server = [process.execPath, `${import.meta.dirname}/example-node.mjs`];
 
 export default {
-  faultline: '0.10',
   name: 'charges',
   clients: 'app',
   roles: {

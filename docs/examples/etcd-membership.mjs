@@ -5,7 +5,6 @@ const members = async (node) =>
   (await etcdctl(node, 'member', 'list')).split('\n').map((line) => line.split(', '));
 
 export default {
-  faultline: '0.10',
   async leave(node) {
     const [id] = (await members(node)).find(([, , , url]) => url === `http://${node.advertise.peer}`);
     return etcdctl(node, 'member', 'remove', id);

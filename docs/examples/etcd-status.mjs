@@ -6,7 +6,6 @@ async function post({ url }, path, body, signal) {
 }
 
 export default {
-  faultline: '0.10',
   name: 'my-etcd',
   start: ({ name, data, listen, advertise, nodes }) => [
     'etcd',

@@ -13,7 +13,6 @@ async function* watch(node, call, signal) {
 }
 
 export default {
-  faultline: '0.10',
   name: 'my-kv',
   settings: { replay: [false, true] },
   start: ({ listen, settings }) =>

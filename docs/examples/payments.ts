@@ -3,7 +3,6 @@ import { defineAdapter } from 'faultline';
 import pg from 'pg';
 
 export default defineAdapter({
-  faultline: '0.10',
   name: 'payments',
   compose: './compose.yaml',
   clients: 'app:8080',

@@ -2,7 +2,6 @@
 import store from './store.mjs';
 
 export default {
-  faultline: '0.10',
   name: 'my-store',
   start: store.start,
   client: ({ host, port }) => ['python3', `${import.meta.dirname}/client.py`, `${host}:${port}`],

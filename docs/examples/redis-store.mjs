@@ -2,7 +2,6 @@
 import { Redis } from 'ioredis';
 
 export default {
-  faultline: '0.10',
   name: 'my-redis',
   start({ listen, data }) {
     const [host, port] = listen.client.split(':');

@@ -10,7 +10,6 @@ async function call({ host, port }, request, signal) {
 }
 
 export default {
-  faultline: '0.10',
   name: 'tiny',
   start: ({ listen, data }) => [`${import.meta.dirname}/tiny`, listen.client, data],
   read: (node, key, signal) => call(node, key, signal),

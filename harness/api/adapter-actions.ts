@@ -80,7 +80,7 @@ export interface AnyAdapter {
   readonly [isAdapter]?: true;
 }
 
-/** These fields are not part of `Store`, whose implementations may use their names for other things. */
+/** An adapter with any of the fields: those of a store, roles, and actions. */
 export interface Adapter<Connection = StoreNode, State = unknown>
   extends StoreWithRoles<Connection>,
     ActionFields<Connection, State>,

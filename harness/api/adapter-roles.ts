@@ -1,7 +1,6 @@
 // The adapter interface for systems whose nodes differ.
 
 import type { Store, StoreNode } from './adapter.ts';
-import type { PinnedFields } from './pinned-adapter.ts';
 
 /** Fields that describe the clients or the whole system, and so cannot differ by role. */
 export const systemFields = [
@@ -25,7 +24,7 @@ export const systemFields = [
   'delete',
   'maxValueBytes',
   'objects',
-] as const satisfies readonly (keyof Store | keyof PinnedFields)[];
+] as const satisfies readonly (keyof Store)[];
 
 export const restartPolicies = ['no', 'always', 'unless-stopped', 'on-failure'] as const;
 

@@ -22,24 +22,7 @@ export interface StoreEndpoint {
 }
 
 /** A node, as seen by its server process and by its clients. */
-export type StoreNode = NodeInRole | NodeLike;
-
-type NodesByRole = Readonly<Record<string, readonly (StorePorts & { readonly name: string })[]>>;
-
-export interface NodeInRole extends NodeLike {
-  /** The node's role; empty if the adapter has none. `number`, `peers` and `nodes` count only the nodes of this role. */
-  readonly role: string;
-  /** The nodes of each role, such as `roles.db[0].client`. */
-  readonly roles: NodesByRole;
-}
-
-/**
- * The package exports this as `StoreNode`. Its index signatures let programs read `role` and `roles`, which Faultline always sets,
- * and also build a node without them, as unit tests that were written for version 0.2.0 do.
- */
-export interface NodeLike extends StoreEndpoint {
-  readonly [role: `${string}role`]: string;
-  readonly [roles: `${string}roles`]: NodesByRole;
+export interface StoreNode extends StoreEndpoint {
   readonly name: string;
   /** 1 for the first node, 2 for the second, and so on. */
   readonly number: number;
@@ -53,6 +36,10 @@ export interface NodeLike extends StoreEndpoint {
   readonly nodes: readonly (StorePorts & { readonly name: string })[];
   /** Like `nodes`, but also with the nodes that `membership` has removed. */
   readonly allNodes: readonly (StorePorts & { readonly name: string })[];
+  /** The node's role; empty if the adapter has none. `number`, `peers` and `nodes` count only the nodes of this role. */
+  readonly role: string;
+  /** The nodes of each role, such as `roles.db[0].client`. */
+  readonly roles: Readonly<Record<string, readonly (StorePorts & { readonly name: string })[]>>;
   /** The node's data directory. It starts out empty and survives a kill. */
   readonly data: string;
   /** The entry of `versions` that the node is running or about to start; empty if the adapter lists none. */
@@ -89,7 +76,7 @@ export interface StoreCall {
 }
 
 /**
- * An adapter, which tells Faultline how to start a store and talk to it.
+ * An adapter, which tells Faultline how to start a store and talk to it. A member that is not a field is an error.
  *
  * If a call throws, its outcome is unknown, unless the error has `definite: true` or matches the `definite` list, which means
  * that the store rejected the call and it will never take effect. After an error, the client's connection is closed and the next
@@ -97,6 +84,11 @@ export interface StoreCall {
  */
 export interface Store<Connection = StoreNode> {
   readonly name: string;
+  /** The lowest version of Faultline that the adapter needs, as `'MAJOR.MINOR'`. */
+  readonly faultline?: string;
+  /** The adapter's own state and helpers. Faultline never reads it. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- the adapter's functions use it through `this`
+  readonly own?: any;
   /** Names of the ports that a node listens on besides `client` and `peer`. */
   readonly ports?: readonly string[];
   /** Default port numbers, such as `{ client: 6379 }`, used to connect to a cluster that is already running. */
@@ -130,11 +122,13 @@ export interface Store<Connection = StoreNode> {
   readonly dataFiles?: readonly string[];
   /** Set if nodes acknowledge writes before syncing them, and rely on replication for durability. */
   readonly syncsLater?: boolean;
+  /** `true` declares that the nodes implement Raft, so that a breach of its rules in their messages is a violation. */
+  readonly raft?: boolean;
   /**
-   * `true` declares that the nodes implement Raft, so that a breach of its rules in their messages is a violation.
-   * Without `faultline`, any other type is taken for the adapter's own member.
+   * The `.proto` files for the nodes' gRPC calls, relative to the adapter. Default: those under the adapter's directory and the working
+   * directory.
    */
-  readonly raft?: boolean | object | string | number;
+  readonly protoFiles?: readonly string[];
   /**
    * Maps a decoded message between nodes to the names in the Raft paper. `label` is the path of its HTTP request, its RPC method, or a
    * word that precedes it. If this returns nothing, the message is read as it is, and `{}` says that it is not a Raft message. For a line
@@ -152,6 +146,8 @@ export interface Store<Connection = StoreNode> {
   readonly egress?: boolean;
   /** Set if the store has no leader. Without this or `leads`, Faultline infers a leader from the traffic. */
   readonly leaderless?: boolean;
+  /** Set if no node ever takes over from the primary, so that tests do not wait for a failover. `raft: true` overrides it. */
+  readonly fixedPrimary?: boolean;
   /** The default faults, in `--nemesis` syntax: `['partition', 'kill:all', 'kill:leader']`. */
   readonly usualFaults?: readonly string[];
   /** Patterns that must never appear in a node's log, such as `/panic|assertion failed|DATA RACE/`. A match is a violation. */
@@ -248,6 +244,18 @@ export interface Store<Connection = StoreNode> {
     to: number,
     signal: AbortSignal,
   ): boolean | Promise<boolean>;
+  /**
+   * Removes a register's key, which may be absent, and returns once the store has acknowledged that. With it, the register workload also deletes keys.
+   * `true` says that the client process, or `objects.register`, has the call `delete`.
+   */
+  readonly delete?:
+    | { method(connection: Connection, key: string, signal: AbortSignal): unknown }['method']
+    | boolean;
+  /**
+   * The size of the largest value that the store accepts. In one trial of a campaign, `write` then gets ASCII strings of up to
+   * this many bytes in place of integers, and `read` must return them unchanged.
+   */
+  readonly maxValueBytes?: number;
   /** Calls for other kinds of objects, such as `{ set: { add, read } }`. With `client`, list only their names. */
   readonly objects?: {
     readonly [object: string]: Readonly<Record<string, StoreFunction<Connection>>> | readonly string[];
@@ -272,6 +280,9 @@ export interface StoreStatus {
 export interface StoreFault {
   /** A one-line description. */
   readonly about: string;
+  /** The fault's own state and helpers. Faultline never reads it. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- the fault's functions use it through `this`
+  readonly own?: any;
   start(node: StoreNode, signal: AbortSignal): unknown;
   stop(node: StoreNode, signal: AbortSignal): unknown;
   /** Whether the fault is active on this node. By default, it counts as active once `start` returns. */

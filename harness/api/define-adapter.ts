@@ -2,7 +2,6 @@
 
 import type { StoreNode } from './adapter.ts';
 import type { Adapter } from './adapter-actions.ts';
-import type { PinnedFields, PinnedRoles } from './pinned-adapter.ts';
 import type { SettingValue } from './system.ts';
 
 /** Other names stay allowed, because a program may compute them. */
@@ -48,15 +47,7 @@ type KnownNode<Name, Port extends string, Setting extends string, Parts> = [Name
 
 /** The type of `this`, through which an adapter's functions call each other. A type parameter here would be fixed before it is inferred. */
 // oxlint-disable-next-line typescript/no-explicit-any, typescript/no-generated-empty-object-type -- `ThisType` is an empty marker
-type OwnFunctions = ThisType<Adapter<any, any> & { readonly own?: any }>;
-
-/**
- * `object` lets an adapter without a pin use these names for other things. In `Parameters<typeof defineAdapter>`, `Erased` is `unknown`,
- * and there must be no union, since programs extend that type.
- */
-type OptionalPin<Connection, Erased> = unknown extends Erased
-  ? unknown
-  : (PinnedFields<Connection> & PinnedRoles) | object;
+type OwnFunctions = ThisType<Adapter<any, any>>;
 
 /** Accepts every `Adapter`. */
 type InferredAdapter<
@@ -66,7 +57,6 @@ type InferredAdapter<
   Port extends string,
   Setting extends string,
   Parts extends string,
-  Erased,
 > = Omit<Adapter<Connection, State>, NodeFunction | 'connect' | 'name' | 'ports' | 'compose'> & {
   readonly name: Noted<Name>;
   readonly ports?: readonly Noted<Port>[];
@@ -79,8 +69,7 @@ type InferredAdapter<
   ): Connection | Promise<Connection>;
 } & {
   [Each in NodeFunction]?: WithNode<Adapter[Each], KnownNode<Name, Port, Setting, Parts>>;
-} & OwnFunctions &
-  OptionalPin<Connection, Erased>;
+} & OwnFunctions;
 
 /**
  * Returns the adapter unchanged. TypeScript infers the connection's type from `connect`, the state's from `state`, and the names of a
@@ -93,9 +82,6 @@ export function defineAdapter<
   Port extends string = never,
   Setting extends string = never,
   Parts extends string = never,
-  Erased = never,
->(
-  adapter: InferredAdapter<Connection, State, Name, Port, Setting, Parts, Erased>,
-): Adapter<Connection, State> {
+>(adapter: InferredAdapter<Connection, State, Name, Port, Setting, Parts>): Adapter<Connection, State> {
   return adapter;
 }

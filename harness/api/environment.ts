@@ -95,7 +95,7 @@ export interface EnvironmentProvider {
    * Why a capability is missing, as far as is known before anything starts; undefined if it may be available. `software` is as
    * for `up`.
    */
-  never?(capability: Capability, software?: string | NodeSoftware): string | undefined;
+  never?(capability: Capability, software?: NodeSoftware): string | undefined;
   /**
    * Brings up the machines, with nothing running on them yet. `directory` is the run directory, with each node's files under
    * `nodes/<name>/`; it is empty for an in-memory run, which only a simulated run can be. Throws EnvironmentError, after tearing
@@ -118,7 +118,7 @@ export interface EnvironmentOptions {
   readonly directory: string;
   readonly signal: AbortSignal;
   /** Software to install on the nodes. Default: what the built-in servers need. */
-  readonly software?: string | NodeSoftware;
+  readonly software?: NodeSoftware;
   /** A local directory that the nodes see read-only at the same path. */
   readonly folder?: string;
   /** Capabilities that the run will use, to be prepared. `lacks` says afterwards which are missing. */
@@ -127,8 +127,6 @@ export interface EnvironmentOptions {
   readonly note?: (text: string) => void;
   /** Called as soon as a process exits, unless it has plainly obeyed a signal from the harness. */
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
-  /** @deprecated Reports an exit that followed a disk error. Call `onUnexpectedExit` with `failedDiskCalls` instead. */
-  readonly onExcusedExit?: (node: NodeName) => void;
   /** Called once when the whole environment is gone, which ends the run. */
   readonly onLost?: (reason: string) => void;
   /** Called when a process violates the environment's protocol, which also ends the run. */

@@ -132,14 +132,6 @@ export interface Node {
   readonly time?: RunTime;
   /** The HTTP transport to the node's ports. Default: real sockets. */
   readonly http?: HttpTransport;
-  /**
-   * `excuseExits(true)` says that the node's exits are planned, until `excuseExits(false)`. Faultline adds this function to the nodes
-   * of every run, so an environment need not provide it.
-   *
-   * @deprecated Stop a node with `signal`, after which its exit is expected.
-   */
-  // oxlint-disable-next-line typescript/no-explicit-any -- only `any` lets programs both call it without a check and leave it out
-  readonly excuseExits?: any;
 }
 
 export interface ChangedFiles {

@@ -160,9 +160,6 @@ export interface TestRun {
   readonly heldAtEnd?: readonly string[];
   /** In a system with roles: the nodes that each node uses. Only a run that was read from its directory has them. */
   readonly usedNodes?: { readonly [node: string]: readonly string[] };
-  /** @deprecated `run` has never set it. */
-  // oxlint-disable-next-line typescript/no-explicit-any -- programs that read it must compile, but its contents are not public
-  readonly watched?: any;
 }
 
 export interface VersionPair {

@@ -56,13 +56,6 @@ export interface Supervision {
   hasCompleted?(node: NodeName): boolean;
   /** Called when a node that may be a job has exited with code 0. It is not started again. */
   markCompleted?(node: NodeName): void;
-  /**
-   * Called when a process exits although no fault ended it. Returns the reason if the exit is planned. The system itself then starts
-   * the node again, if it should run.
-   *
-   * @deprecated Use `mayComplete` for a job, and `restartsAfter` for a restart policy.
-   */
-  excuseExit?(exit: UnexpectedExit, isStarting: boolean): string | undefined;
   /** Whether the node's restart policy starts it again after this crash. */
   restartsAfter?(exit: UnexpectedExit): boolean;
   /** The limit in a policy such as `on-failure:5`. */
@@ -92,7 +85,7 @@ export interface RunnableNodes extends Supervision {
   /** For the report: versions, settings, the mutant if there is one. */
   readonly description: { readonly [field: string]: Json };
   /** Software to install on its nodes. Default: what the built-in servers need. */
-  readonly software?: string | NodeSoftware;
+  readonly software?: NodeSoftware;
   /** Likely errors in its definition, one line each. */
   readonly definitionWarnings?: readonly string[];
   /** The local directory that holds its binaries and their files; containers see it at the same path. */
@@ -103,13 +96,7 @@ export interface RunnableNodes extends Supervision {
    */
   readonly objects?: { readonly [object: string]: readonly string[] };
   /** The actions and properties of its adapter. */
-  readonly adapterSteps?: {
-    readonly steps: readonly Step[];
-    /** Whether gates and campaigns that name no workload run them. */
-    readonly runsByDefault: boolean;
-    /** Why there are none, as a clause about the adapter. */
-    readonly problem?: string | undefined;
-  };
+  readonly adapterSteps?: readonly Step[];
   /** The calls that its register supports. Default: every call that a workload makes. */
   readonly calls?: readonly string[];
   /** Wipes the node and prepares it. */

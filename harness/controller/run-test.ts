@@ -17,7 +17,6 @@ import { concludeRun } from './conclude-run.ts';
 import { createObservers, type Observers } from './observers/observers.ts';
 import { operate } from './operate.ts';
 import { startClients } from './prepare-clients.ts';
-import { withdrawClaim } from './released/withdraw-claims.ts';
 import { type KeeperMaker, type RunOptions, RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
 
@@ -64,7 +63,6 @@ export async function runAndKeep<Keeper extends RunKeeper>(
 
 /** The part of a run that acts on the cluster. Faults are healed and everything is torn down on every code path. */
 async function recordRun(plan: TestPlan, state: RunState): Promise<HarnessMeasures> {
-  using _ = plan.system.watchOwnSwitches?.((found) => state.warn(withdrawClaim(plan, found)));
   const cluster = await state.stage('environment up', () => startEnvironment(plan, state));
   const observers = createObservers(cluster);
   try {

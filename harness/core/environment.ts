@@ -10,7 +10,7 @@ export type * from '../api/environment.ts';
 export type * from '../api/network.ts';
 export type * from '../api/node.ts';
 
-export interface Node extends Omit<PublicNode, 'excuseExits'> {
+export interface Node extends PublicNode {
   /** A kill or a power loss may wait for a moment that puts data at risk, and takes no time after it. */
   readonly waitsToCrash?: true;
   /** Its endpoints may accept connections while nothing listens on the node, and then close them. */
@@ -20,15 +20,13 @@ export interface Node extends Omit<PublicNode, 'excuseExits'> {
 }
 
 export interface UnexpectedExit extends api.UnexpectedExit {
-  /** Why the user's own system or fault says that this exit is planned. */
-  readonly plannedBecause?: string;
   /** The error that ended it is among the adapter's `outageErrors`. */
   readonly hasListedOutage?: true;
   /** Set if it was not the node's own process but a descendant, whose death is reported this much later. */
   readonly child?: { readonly delayMs: number };
 }
 
-export interface EnvironmentOptions extends Omit<api.EnvironmentOptions, 'onExcusedExit'> {
+export interface EnvironmentOptions extends api.EnvironmentOptions {
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
   /** Gets the progress of a slow start. A terminal does not keep it. If absent, that progress goes to `note`. */
   readonly onStep?: (text: string) => void;

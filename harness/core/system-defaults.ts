@@ -8,7 +8,6 @@ export const systemDefaults: SystemDefaults = {
   commandWords: () => [],
   definitionWarnings: [],
   dependenciesOf: () => [],
-  explainExit: () => undefined,
   faults: {},
   hasCompleted: () => false,
   listsOutage: () => false,

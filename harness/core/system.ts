@@ -2,7 +2,7 @@
 
 import type { Json } from '../../checkers/json.ts';
 import type * as api from '../api/system.ts';
-import type { NodeName, UnexpectedExit } from './environment.ts';
+import type { NodeName } from './environment.ts';
 import type { PinnedVersion } from './pinned-versions.ts';
 
 export type * from '../api/system.ts';
@@ -24,8 +24,6 @@ type Defaulted =
   | 'warnings';
 
 export interface SystemDefaults extends Required<Pick<api.RunnableNodes, Defaulted>> {
-  /** Why the system has brought about this exit itself; undefined if it has not. */
-  explainExit(exit: UnexpectedExit, isStarting: boolean): string | undefined;
   /** Whether the system counts this error as an outage, besides the built-in ones. */
   readonly listsOutage: (text: string) => boolean;
 }
@@ -33,20 +31,7 @@ export interface SystemDefaults extends Required<Pick<api.RunnableNodes, Default
 /** Gets an error that a starting node retries. An error of a call has a rank, which is higher the more it says about why the start fails. */
 export type OnStartError = (text: string, rank?: number) => void;
 
-/** A member of an adapter that is ignored, and the field that its name resembles. They are equal for a switch of the adapter's own. */
-export interface MisspelledField {
-  readonly name: string;
-  readonly meant: string;
-}
-
-/** A member that an adapter without a pin reads itself, and that therefore claims nothing. */
-export interface OwnSwitch {
-  readonly name: 'raft' | 'strictCas' | 'availableWithMajority';
-  /** A role's value for a field, without the own switches that are known so far. */
-  readonly fieldOf: (role: string, field: OwnSwitch['name']) => unknown;
-}
-
-export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excuseExit'>, SystemDefaults {
+export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted>, SystemDefaults {
   /** Closes the connections that `leaders` and `status` have kept. */
   closeConnections?(): void;
   /** Tells its clients that a list or an object is not a register's value. Otherwise they learn that only from the first write. */
@@ -57,15 +42,12 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excu
   readonly deletesRegisters?: true;
   /** Its registers also hold ASCII strings of up to this size. */
   readonly maxValueBytes?: number;
-  readonly misspelledFields?: readonly MisspelledField[];
   /** The version that its adapter was written for. */
   readonly pin?: PinnedVersion;
   /** No node ever takes over from its primary. */
   readonly hasFixedPrimary?: true;
   /** Its adapter has no pin, and sets a field that version 0.7 introduced. */
   readonly usesFieldOf07?: true;
-  /** Reports each own switch once, until the result is disposed of. Absent with a pin. */
-  watchOwnSwitches?(onOwn: (found: OwnSwitch) => void): Disposable;
   /** The names that its adapter has looked up in `node.settings` in this run. */
   readSettings?(): readonly string[];
   /** The files that its adapter has put into the nodes' data directories, relative to those. */

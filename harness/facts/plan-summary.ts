@@ -1,7 +1,6 @@
 // The plan of a run as plain data. A member that is declared here is not part of the library's types.
 
 import type * as api from '../api/run.ts';
-import type { MisspelledField } from '../core/system.ts';
 import type { PlannedAdditions } from './additions.ts';
 
 /** The run's plan, as written to run.json. */
@@ -26,8 +25,6 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   readonly strictCas?: true;
   /** The adapter declares that no node ever takes over from the primary. */
   readonly hasFixedPrimary?: true;
-  /** Absent if the adapter has none. */
-  readonly misspelledFields?: readonly MisspelledField[];
   /** Present if the test can show a failover: how long its first one waits, or 0 if it begins with none. */
   readonly failoverTimeoutMs?: number;
   /** How long a healthy majority may serve nothing. */

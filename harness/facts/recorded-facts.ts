@@ -136,8 +136,6 @@ export interface RecordedFacts {
   readonly hungAtEnd?: readonly NodeName[];
   /** The nodes with an empty data directory at the end of a run that may kill nodes. */
   readonly nodesWithoutFiles?: readonly NodeName[];
-  /** The names that the adapter read from `node.settings` without declaring them. */
-  readonly undeclaredSettings?: readonly string[];
   /** The names in `--settings` that the adapter never read. */
   readonly unreadSettings?: readonly string[];
   /** Why the environment could not show all of a Raft store's messages, as a clause. */

@@ -6,6 +6,7 @@ import { UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
 import type { System } from '../core/system.ts';
 import { type FaultTraits, hitsOnlyLinks } from '../facts/fault-traits.ts';
+import { stormFault } from '../facts/storm-conditions.ts';
 import { groupFaults } from './administration/group-faults.ts';
 import { snapshot } from './administration/snapshot.ts';
 import { transfer } from './administration/transfer.ts';
@@ -29,7 +30,6 @@ import { markingUnreached } from './roles/reached-roles.ts';
 import { withoutStandIns } from './roles/role-context.ts';
 import { rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
 import { storm } from './storm/storm.ts';
-import { hasStorm } from './storm/storm-faults.ts';
 
 /** In healing order: the storm, the network, paused nodes, CPUs and disks, dead nodes, clocks. */
 const faults: readonly FaultType[] = [
@@ -108,8 +108,8 @@ export function parseFaultNames(
 }
 
 /** A storm that is named alone strikes with the usual faults. */
-export function withStrikes(faults: readonly string[], system: System): readonly string[] {
-  return faults.length === 1 && hasStorm(faults, system) ? [...faults, ...usualFaults] : faults;
+export function withStrikes(faults: readonly string[]): readonly string[] {
+  return faults.length === 1 && faults.includes(stormFault) ? [...faults, ...usualFaults] : faults;
 }
 
 export function faultBands(names: readonly string[]): readonly FaultBand[] {

@@ -15,7 +15,7 @@ export function egressWarnings(
           `egress: false has no effect with --env ${environment}; use --env docker or --env sim to confine the nodes`,
         ]
       : [];
-  if (compose === undefined || egress !== undefined || typeof software !== 'object') return [];
+  if (compose === undefined || egress !== undefined || software === undefined) return [];
   if (Object.values(software.containers ?? {}).every(({ isInternal }) => isInternal)) return [];
   return [
     'services can reach any host that their settings name, including production; add egress: false to the adapter to block that, or egress: true to allow it',

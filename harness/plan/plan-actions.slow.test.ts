@@ -256,22 +256,12 @@ describe('the workload actions', () => {
   it.each<[object, string]>([
     [{ always: { p: nothing } }, 'has no actions'],
     [{ actions, eventually: nothing }, 'has an invalid eventually'],
-    [{ actions, state: {} }, 'has a state that is not a function'],
+    [{ actions, state: {} }, 'has an invalid state; expected a function'],
+    [{ actions, eventualy: {} }, "did you mean 'eventually'"],
     [{ actions, always: actions }, 'whose name another action or property has'],
     [{ actions: { suite: { command: ['true'] } } }, 'must say which of its failures are violations'],
   ])('rejects %o', (fields, message) => {
     expect(() => systemOf(fields)).toThrow(message);
-  });
-
-  it("leaves a store's own members alone, and warns about a misspelled field", () => {
-    const store = { read: nothing, write: nothing, actions };
-    expect(systemOf(store).adapterSteps?.runsByDefault).toBe(false);
-    expect(systemOf({ ...store, state: new Map() } as object).objects).toEqual({
-      register: ['read', 'write'],
-    });
-    expect(systemOf({ actions, eventualy: {} } as object).definitionWarnings?.join()).toContain(
-      "did you mean 'eventually'",
-    );
   });
 });
 

@@ -19,14 +19,13 @@ export function withActionDefaults(config: TestConfig): TestConfig {
 
 /** A running cluster keeps the data of earlier runs, so its IDs must be new. Throws UsageError. */
 export function actionsOf(
-  { name, adapterSteps }: System,
+  { name, adapterSteps: steps = [] }: System,
   { attached, simulatesController }: Pick<EnvironmentProvider, 'attached' | 'simulatesController'>,
   { finalTimeoutMs = defaultDeadlineMs, quietTimeMs }: Pick<TestConfig, 'finalTimeoutMs' | 'quietTimeMs'>,
 ): Pick<WorkloadSize, 'steps' | 'idOffset' | 'finalTimeoutMs' | 'quietTimeMs'> {
-  const { steps = [], problem = 'has no actions' } = adapterSteps ?? {};
   if (steps.length === 0)
     throw new UsageError(
-      `the workload actions needs an adapter with actions (--system FILE), but ${name} ${problem}`,
+      `the workload actions needs an adapter with actions (--system FILE), but ${name} has no actions`,
     );
   return {
     steps,

@@ -166,19 +166,12 @@ function claimsOf(
   test: Parameters<typeof stateLossesOf>[0],
 ): Pick<
   PlanSummary,
-  | 'strictCas'
-  | 'hasFixedPrimary'
-  | 'misspelledFields'
-  | 'stateLosses'
-  | 'unsyncedNodes'
-  | 'nodesAvailableWithMajority'
+  'strictCas' | 'hasFixedPrimary' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority'
 > {
   const available = rolesOf(test.system, test.nodes).flatMap(({ system, nodes }) =>
     system.availableWithMajority ? nodes : [],
   );
-  const { misspelledFields = [] } = test.system;
   return {
-    ...(misspelledFields.length > 0 && { misspelledFields }),
     ...(available.length > 0 && { nodesAvailableWithMajority: available }),
     ...(test.system.strictCas && { strictCas: true }),
     ...(test.system.hasFixedPrimary && { hasFixedPrimary: true }),
@@ -189,7 +182,7 @@ function claimsOf(
 function faultNamesOf(list: string, config: ResolvedConfig, system: System): readonly string[] {
   const { all } = environments.find(({ name }) => name === config.environment) ?? {};
   const named = parseFaultNames(list, { ...(all && { all }), own: Object.keys(system.faults) });
-  return (config.faultCalls ?? config.faults) === undefined ? withStrikes(named, system) : named;
+  return (config.faultCalls ?? config.faults) === undefined ? withStrikes(named) : named;
 }
 
 function systemEntry({ system }: ResolvedConfig): SystemEntry | undefined {

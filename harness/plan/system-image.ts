@@ -11,7 +11,7 @@ import { isSystemFile, systemFromFile } from './user-files/system-file.ts';
 
 /** The system's own images, oldest first; empty if it has none. */
 export function imagesOf({ software }: Pick<System, 'software'>): readonly string[] {
-  return typeof software === 'object' ? (software.images ?? []) : [];
+  return software?.images ?? [];
 }
 
 /** The system that a saved config names; undefined for the default one. Throws UsageError. */

@@ -25,10 +25,7 @@ const adapter = 'harness/api/adapter.ts';
 
 it.each([
   ['docs/reference/adapter.md', 'Store', adapter],
-  ['docs/reference/adapter.md', 'PinnedFields', 'harness/api/pinned-adapter.ts'],
-  ['docs/reference/adapter.md', 'PinnedNodeFields', 'harness/api/pinned-adapter.ts'],
-  ['docs/reference/adapter.md', 'NodeLike', adapter],
-  ['docs/reference/adapter.md', 'NodeInRole', adapter],
+  ['docs/reference/adapter.md', 'StoreNode', adapter],
   ['docs/reference/configuration.md', 'GateConfig', 'harness/campaigns/gate/gate-config.ts'],
   ['docs/reference/configuration.md', 'GateTest', 'harness/campaigns/gate/gate-config.ts'],
   ['docs/reference/configuration.md', 'Policy', 'harness/campaigns/runner/policy.ts'],

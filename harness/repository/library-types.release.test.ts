@@ -41,7 +41,7 @@ function errorsOf(code: string): readonly string[] {
 const adapter = (members: string, typeArguments = ''): string =>
   `defineAdapter${typeArguments}({ name: 'kv', ${members} })`;
 
-const pinned = `faultline: '0.8', fixedPrimary: true, start: ({ name }) => [name],
+const fields = `fixedPrimary: true, start: ({ name }) => [name],
   roles: { db: { own: 1, protoFiles: ['raft.proto'], start: ({ name }) => [name] } },
   faults: { flush: { about: '', own: 1, start: ({ name }) => name, stop() {} } }`;
 
@@ -76,9 +76,8 @@ describe('the compiler', { timeout: 300_000 }, () => {
     ["run({ workload: 'set', nemesis: 'kill' })", /'string' is not assignable/],
     ["run({ workload: 'set', system: { name: 'kv' } })", /system|System/],
     [adapter('strat: () => []'), /'strat' does not exist/],
-    [adapter("faultline: '0.8', fixedPrimry: true"), /'fixedPrimry' does not exist/],
-    [adapter("faultline: '0.8', fixedPrimary: 'yes'"), /'string' is not assignable/],
-    ["const kv: PinnedAdapter = { name: 'kv' }", /'faultline' is missing/],
+    [adapter('fixedPrimry: true'), /'fixedPrimry' does not exist/],
+    [adapter("fixedPrimary: 'yes'"), /'string' is not assignable/],
   ])('gives one error for %s', (code, error) => {
     expect(errorsOf(code)).toEqual([expect.stringMatching(error)]);
   });
@@ -109,24 +108,18 @@ describe('the compiler', { timeout: 300_000 }, () => {
     ),
     adapter('connect: ({ url }) => ({ address: url }), read: ({ address }) => address.length'),
     adapter('start() { return [this.name]; }'),
-    adapter("faultline: '0.8', own: { flags: ['-v'] }, start() { return this.own.flags; }"),
-    "class Kv implements Adapter { name = 'kv'; faultline = { runs: 0 }; own(key: string) { return key; } } storeSystem(new Kv())",
-    ...['faultline', 'own', 'fixedPrimary', 'protoFiles', 'delete', 'maxValueBytes'].map(
-      (member) =>
-        `class Kv implements Store, Adapter, StoreRole { private ${member} = 1; name = 'kv'; start() { return []; } } storeSystem(new Kv()); defineAdapter(new Kv())`,
-    ),
-    `class Flush { private own = 1; about = ''; start() {} stop() {} } ${adapter('faults: { flush: new Flush() }')}`,
+    adapter("own: { flags: ['-v'] }, start() { return this.own.flags; }"),
     adapter('start() { return [(this as Adapter & { binary: string }).binary]; }'),
-    'type Given = Parameters<typeof defineAdapter>[0]; interface Options extends Given { binary: string }',
-    adapter(pinned),
-    adapter("faultline: '0.8', connect: () => ({ n: 1 }), delete: ({ n }, key) => n + key.length"),
-    adapter("faultline: '0.8', delete: ({ url }, key, signal) => fetch(url + key, { signal })"),
-    adapter("faultline: '0.8', maxValueBytes: 9, write: (_node, _key, value: number | string) => value"),
+    adapter(fields),
+    "const kv: Store = { name: 'kv', faultline: '1.0', own: { flags: ['-v'] }, delete: true, start() { return this.own.flags; } }",
+    adapter('start: ({ role, roles }) => [role, `${roles.db?.[0]?.client}`]'),
+    adapter('connect: () => ({ n: 1 }), delete: ({ n }, key) => n + key.length'),
+    adapter('delete: ({ url }, key, signal) => fetch(url + key, { signal })'),
+    adapter('maxValueBytes: 9, write: (_node, _key, value: number | string) => value'),
     "const own = { name: 'kv', delete: (key: string) => key, read: (node: StoreNode) => node.url }; defineAdapter(own); storeSystem(own)",
-    `storeSystem({ name: 'kv', ${pinned} })`,
-    `const kv: PinnedAdapter = { name: 'kv', ${pinned} }; run({ workload: 'set', system: kv }); defineAdapter(kv)`,
-    "class Kv implements PinnedAdapter { faultline = '0.8'; name = 'kv'; start() { return []; } } storeSystem(new Kv())",
-    "const kv: Adapter & { faultline: number; own(key: string): string } = { name: 'kv', faultline: 1, own: (key) => key }",
+    `storeSystem({ name: 'kv', ${fields} })`,
+    `const kv: PinnedAdapter = { name: 'kv', ${fields} }; run({ workload: 'set', system: kv }); defineAdapter(kv)`,
+    "class Kv implements Store, Adapter, StoreRole { own = { flags: ['-v'] }; name = 'kv'; start() { return this.own.flags; } } storeSystem(new Kv())",
     adapter(
       "async leads(node, signal) { return (await this.status?.(node, signal))?.role === 'leader'; }, connect: () => ({ n: 1 }), read: ({ n }) => n",
     ),
@@ -136,7 +129,6 @@ describe('the compiler', { timeout: 300_000 }, () => {
     'const same: typeof run = (...args) => run(...args)',
     'const same: typeof run = (...args: Parameters<typeof run>): ReturnType<typeof run> => run(...args)',
     'const same: typeof defineAdapter = (given) => defineAdapter(given)',
-    'declare const given: Parameters<typeof run>[0]; const config: TestConfig = given',
     "declare const system: Adapter; const config: Parameters<typeof run>[0] = { workload: 'set', system }; run.call(undefined, config)",
     `declare const ports: string[]; ${adapter('ports, start: ({ listen }) => [listen.admin]')}`,
     `declare const words: (node: StoreNode) => string[]; ${adapter('start: (node) => words(node), logFiles: words')}`,

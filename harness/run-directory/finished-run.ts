@@ -7,7 +7,7 @@ import type { Verdict } from '../verdict/ending.ts';
 import type { RaftEvidence } from './raft/raft-evidence.ts';
 import type { WatchedNodes } from './watched-nodes.ts';
 
-export interface TestRun extends Omit<api.TestRun, 'watched'> {
+export interface TestRun extends api.TestRun {
   readonly plan: PlanSummary;
   readonly verdict: Verdict;
   /** Loaded along with the history when reports are generated. */

@@ -149,7 +149,6 @@ const runSchema = v.object({
     }),
   ),
   loggedExceptions: v.exactOptional(listOf<CountedException>()),
-  undeclaredSettings: v.exactOptional(v.array(v.string())),
   unreadSettings: v.exactOptional(v.array(v.string())),
   nodesWithoutFiles: v.exactOptional(v.array(v.string())),
   raftUnseen: v.exactOptional(v.string()),

@@ -78,7 +78,7 @@ async function up({
   const mappings = takeMappings();
   showProjectAbove([dirname(resolve(directory)), controller], mappings);
   const shown = takeImages();
-  const containers = typeof software === 'object' ? software.containers : undefined;
+  const containers = software?.containers;
   const imagesOf = (name: string): ShownImages | undefined => {
     const images = imagesOfNode(shown?.images ?? [], containers, name);
     return shown === undefined || images.length === 0 ? undefined : { ...shown, images };

@@ -1,6 +1,5 @@
 // The adapter that `faultline init` writes. For a register in JavaScript, it is the first example of the manual.
 
-import { latestPin } from '../core/pinned-versions.ts';
 import { type ClientLanguage, type ClientProcess, clientProcesses } from './clients.ts';
 import { type FirstObjectName, firstObjects } from './objects.ts';
 
@@ -86,7 +85,6 @@ export function adapterFile(
   const path = isTyped ? 'store.mts' : 'store.mjs';
   const text = `// ${path}
 ${isTyped ? "import { defineAdapter } from 'faultline';\n\n" : ''}${client?.build ?? ''}export default ${isTyped ? 'defineAdapter(' : ''}{
-  faultline: '${latestPin}',
   name: 'my-store',
 
 ${[startMembers ?? exampleStart + fixedPrimary, ...members].join('\n')}}${isTyped ? ')' : ''};
@@ -136,7 +134,6 @@ export function actionsFile(
 import assert from 'node:assert/strict';
 ${typed("import { defineAdapter } from 'faultline';\n")}
 export default ${typed('defineAdapter(')}{
-  faultline: '${latestPin}',
   name: 'my-service',
 
 ${startMembers ?? start.replace('nodes[0]', `nodes[0]${typed('!')}`)}

@@ -91,10 +91,9 @@ it('opens a run with deletes and large values', async () => {
   expect([conclusion, reason]).toEqual(['valid', expect.stringContaining('linearizable')]);
 });
 
-it('knows the HTTP statuses, the added warm-up and the misspelled field of a run', async () => {
-  const { reason, excused } = await verdictOf(join(import.meta.dirname, 'testdata/ignored-status-run'));
+it('knows the HTTP statuses and the added warm-up of a run', async () => {
+  const { reason } = await verdictOf(join(import.meta.dirname, 'testdata/ignored-status-run'));
   expect(reason).toMatch(/^the adapter may have ignored an error: .* HTTP 503; lost write on key k1:/);
-  expect(excused?.map(({ excuse }) => excuse)).toContain('misspelled-field');
 });
 
 it.each([

@@ -3,7 +3,7 @@
 import { awaitUnfinishedCall, type Step } from '../../../checkers/actions/steps.ts';
 import type { ActionCommand, ActionFields, ActionFunction } from '../../../harness/api/adapter-actions.ts';
 import { allowedInstead } from '../../../harness/core/nearest-word.ts';
-import { isRecord } from '../field-shapes.ts';
+import { ownAdvice } from '../own-advice.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -21,6 +21,11 @@ export const stepFields: readonly string[] = groups.map(([field]) => field);
 export const actionFields: readonly string[] = ['state', 'outageErrors', ...stepFields];
 const commandFields = ['command', 'violation', 'env', 'timeoutMs', 'direct'];
 
+/** Whether the adapter has a field for actions or properties. */
+export function hasSteps(adapter: object): boolean {
+  return stepFields.some((field) => Reflect.get(adapter, field) !== undefined);
+}
+
 /** The adapter must have passed `findActionError`. */
 export function declaredSteps(adapter: object): readonly DeclaredStep[] {
   return groups.flatMap(([field, kind]) =>
@@ -31,24 +36,23 @@ export function declaredSteps(adapter: object): readonly DeclaredStep[] {
   );
 }
 
-/** A clause without its subject, or undefined if the actions and properties are valid. */
-export function findActionError(adapter: Fields): string | undefined {
+/** A clause without its subject, or undefined if the actions and properties are valid. Their fields must have their shapes. */
+export function findActionError(adapter: object): string | undefined {
+  if (!hasSteps(adapter)) return undefined;
+  const fields = adapter as ActionFields;
   const names = new Set<string>();
   for (const [field] of groups) {
-    const { [field]: steps = {} } = adapter;
-    if (!isRecord(steps))
-      return `has an invalid ${field}; expected named functions, such as ${field}: { async 'a name'(app, context, signal) { … } }`;
-    for (const [name, body] of Object.entries(steps)) {
-      const problem = findNameError(name, names) ?? findBodyError(body);
+    for (const [name, body] of Object.entries(fields[field] ?? {})) {
+      const problem =
+        findNameError(name, names) ??
+        (typeof body === 'function' ? undefined : findProgramError({ ...body }));
       if (problem !== undefined) return `has an entry ${JSON.stringify(name)} in ${field} ${problem}`;
       names.add(name);
     }
   }
-  if (Object.keys(adapter['actions'] ?? {}).length === 0)
-    return 'has no actions; add at least one, such as actions: { async order(app, { id }, signal) { … } }';
-  if (!['undefined', 'function'].includes(typeof adapter['state']))
-    return 'has a state that is not a function; each run needs its own, as in state: () => ({ accepted: [] })';
-  return undefined;
+  if (Object.keys(fields.actions ?? {}).length > 0) return undefined;
+  const field = stepFields.find((each) => each in adapter) ?? 'actions';
+  return `has no actions; add at least one, such as actions: { async order(app, { id }, signal) { … } }. If ${field} is your own helper or state, ${ownAdvice(adapter, [field])}`;
 }
 
 function findNameError(name: string, taken: ReadonlySet<string>): string | undefined {
@@ -59,9 +63,7 @@ function findNameError(name: string, taken: ReadonlySet<string>): string | undef
     : 'whose name must be one line of text, without spaces around it';
 }
 
-export function findBodyError(body: unknown): string | undefined {
-  if (typeof body === 'function') return undefined;
-  if (!isRecord(body)) return 'that is neither a function nor a test program, such as { command, violation }';
+function findProgramError(body: Fields): string | undefined {
   const unknown = Object.keys(body).find((field) => !commandFields.includes(field));
   if (unknown !== undefined)
     return `with the unknown field '${unknown}'; ${allowedInstead(unknown, commandFields)}`;
@@ -84,6 +86,6 @@ function isPositiveInteger(value: unknown): boolean {
   return Number.isInteger(value) && Number(value) > 0;
 }
 
-export function isListOf(value: unknown, isValid: (item: unknown) => boolean): boolean {
+function isListOf(value: unknown, isValid: (item: unknown) => boolean): boolean {
   return Array.isArray(value) && value.length > 0 && value.every(isValid);
 }

@@ -245,7 +245,7 @@ describe("what a store's functions return and throw", () => {
 
 describe("a register's delete", () => {
   async function outcomeOfDelete(fields: Partial<Store>) {
-    const store = { faultline: '0.8', name: 's', start: () => ['s'], connect: () => at, ...fields };
+    const store = { name: 's', start: () => ['s'], connect: () => at, ...fields };
     const { signal } = new AbortController();
     return (await openStoreClient(store, at, realTime, signal)).invoke({ f: 'delete', key: 'k' }, signal);
   }

@@ -33,7 +33,7 @@ import type { StoreOutcome } from './follow-leader.ts';
 import { withFreshSignal } from './fresh-signal.ts';
 import { isSystemError, KeptConnection } from './kept-connection.ts';
 import { kvOutcome, kvReads } from './kv-functions.ts';
-import { deleteOf, deleteOutcome } from './register-delete.ts';
+import { deleteOutcome } from './register-delete.ts';
 import { callsOf } from './store-calls.ts';
 import { WatchStream } from './watch-stream.ts';
 
@@ -70,7 +70,7 @@ export async function openStoreClient<Connection>(
       const { f, key = '', value } = call;
       const answer: unknown = await does(connection, { f, key, value }, signals.next(late));
       refuseNoAnswer(answer, f);
-      const isRegisterDelete = f === 'delete' && object === 'register' && deleteOf(store);
+      const isRegisterDelete = f === 'delete' && object === 'register' && store.delete;
       const outcome = await (isRegisterDelete
         ? deleteOutcome(answer)
         : outcomeOfAnswer(answer, call, object));

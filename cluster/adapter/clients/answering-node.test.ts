@@ -61,10 +61,6 @@ describe('answeredBy', () => {
     const message = expect.stringContaining(`reported as ${shown}; expected a node name (n1, n2, n3)`);
     expect(outcome).toMatchObject({ type: 'info', error: { code: 'client-mistake', message } });
   });
-
-  it('is ignored unless it is a function', async () => {
-    expect(await invoke({ ...reporting('n2'), answeredBy: 'n2' })).toEqual({ type: 'ok', value: 4 });
-  });
 });
 
 it('a client process names the node in its reply', async () => {

@@ -5,7 +5,6 @@ import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreCall, StoreNode } from '../adapter.ts';
 import { ClientProcess, maxUnknownMs } from './client-process.ts';
 import { untilAborted } from './fresh-signal.ts';
-import { deleteOf } from './register-delete.ts';
 import { resolveShim } from './resolve-shim.ts';
 
 /** The assumed startup time until one has been measured. */
@@ -44,7 +43,7 @@ function callNames(store: Store): Readonly<Record<string, readonly string[]>> {
   const names = (store.objects ?? { register: ['read', 'write'] }) as Readonly<
     Record<string, readonly string[]>
   >;
-  return deleteOf(store) === true ? { ...names, register: [...(names['register'] ?? []), 'delete'] } : names;
+  return store.delete === true ? { ...names, register: [...(names['register'] ?? []), 'delete'] } : names;
 }
 
 export class ClientPool {

@@ -1,26 +1,22 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { allowOwnConnection } from '../../released/adapter/own-connection.ts';
 import type { StoreNode } from '../adapter.ts';
-import { type Poll, PollConnections, type PollWrapper } from './poll-connections.ts';
+import { type Poll, PollConnections } from './poll-connections.ts';
 
 const never = new AbortController().signal;
 const useConnection: Poll<unknown> = (node) => node.connection?.();
 
 /** Connections are numbered from 1. */
-function setUp(wrap?: PollWrapper) {
+function setUp() {
   const open = new Set<number>();
   let count = 0;
-  const polls = new PollConnections<number>(
-    {
-      connect() {
-        open.add(++count);
-        return count;
-      },
-      disconnect: (connection) => void open.delete(connection),
+  const polls = new PollConnections<number>({
+    connect() {
+      open.add(++count);
+      return count;
     },
-    wrap,
-  );
+    disconnect: (connection) => void open.delete(connection),
+  });
   const poll = (ask = useConnection, { name = 'n1', incarnation = 1, signal = never } = {}) =>
     polls.poll({ name } as StoreNode, incarnation, signal, ask);
   const stillOpen = (): Promise<number[]> => setImmediate().then(() => [...open]);
@@ -38,22 +34,6 @@ describe('the connection of a poll', () => {
   it('is opened only on request', async () => {
     const { poll, stillOpen } = setUp();
     await poll(() => true);
-    expect(await stillOpen()).toEqual([]);
-  });
-
-  type Own = { connection?: { ask(): string } };
-  const own = { ask: () => 'answer' };
-  it.each<[string, (node: Own) => unknown]>([
-    ['assigns', (node) => (node.connection = own).ask()],
-    ['assigns unless it is set', (node) => (node.connection ??= own).ask()],
-    [
-      'assigns, and swallows errors of',
-      async (node) => (async () => (node.connection ??= own).ask())().catch(() => ''),
-    ],
-  ])('gives way to a member that an unpinned adapter %s', async (_, ask) => {
-    const { poll, stillOpen } = setUp(allowOwnConnection());
-    const asOwn: Poll<unknown> = (node) => ask(node as unknown as Own);
-    expect([await poll(asOwn), await poll(asOwn)]).toEqual(['answer', 'answer']);
     expect(await stillOpen()).toEqual([]);
   });
 

@@ -3,7 +3,6 @@
 import type { Store, StoreNode } from '../adapter.ts';
 
 export type Poll<Result> = (node: StoreNode) => Result | Promise<Result>;
-export type PollWrapper = <Result>(ask: Poll<Result>) => Poll<Result>;
 
 interface Kept<Connection> {
   readonly connection: Connection;
@@ -15,10 +14,8 @@ export class PollConnections<Connection> {
   /** By node. A poll that finds none, because another is in progress, opens its own. */
   readonly #idle = new Map<string, Kept<Connection>>();
   #isClosed = false;
-  readonly #wrap: PollWrapper;
 
-  constructor(store: Pick<Store<Connection>, 'connect' | 'disconnect'>, wrap: PollWrapper = (ask) => ask) {
-    this.#wrap = wrap;
+  constructor(store: Pick<Store<Connection>, 'connect' | 'disconnect'>) {
     this.#store = store;
   }
 
@@ -48,7 +45,7 @@ export class PollConnections<Connection> {
     };
     signal.addEventListener('abort', discard);
     try {
-      const result = await this.#wrap(ask)(withConnection(node, () => (taken ??= take())));
+      const result = await ask(withConnection(node, () => (taken ??= take())));
       const opened = await taken?.then(
         (connection) => ({ connection, incarnation }),
         () => undefined,

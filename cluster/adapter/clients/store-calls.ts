@@ -1,7 +1,6 @@
 // The calls that an adapter supports, by object. Register calls are top-level functions, and the rest are in `objects`.
 
 import type { Store, StoreFunction } from '../adapter.ts';
-import { deleteOf } from './register-delete.ts';
 
 export type StoreCalls<Connection> = Readonly<
   Record<string, Readonly<Record<string, StoreFunction<Connection>>>>
@@ -21,7 +20,7 @@ export function callsOf<Connection>(store: Store<Connection>): StoreCalls<Connec
   ]);
   const register = registerCalls(store);
   const calls = { ...(register && { register }), ...Object.fromEntries(others) } as StoreCalls<Connection>;
-  const remove = deleteOf(store);
+  const remove = store.delete;
   if (typeof remove !== 'function') return calls;
   return {
     ...calls,

@@ -335,7 +335,6 @@ describe('the administration of a store', () => {
   it.each<[Partial<Store>, string]>([
     [{ rejoin: () => 0 }, 'defines rejoin, which also requires leave'],
     [{ transferLeadership: () => 0 }, 'defines transferLeadership, which also requires leads'],
-    [{ leads: true as never }, 'has a leads that is not a function'],
   ])('%o is refused', (functions, message) => {
     expect(validateStore({ ...small, ...functions })).toBe(message);
   });

@@ -8,13 +8,15 @@ import type { SettingValue, SettingValues } from '../../../harness/core/system.t
 /** `await`, `JSON.stringify` and `util.inspect` look for these on any object. */
 const probedNames = ['then', 'toJSON', 'href'];
 
-/** Adds each name that is read to `reads`. If `isStrict`, reading an undeclared setting throws UsageError. */
-export function watchedSettings(given: SettingValues, reads: Set<string>, isStrict: boolean): SettingValues {
+/** Adds each name that is read to `reads`. Reading an undeclared setting throws UsageError. */
+export function watchedSettings(given: SettingValues, reads: Set<string>): SettingValues {
   const values = { ...given };
   const read = (name: string): SettingValue | undefined => {
     reads.add(name);
-    if (name in values || !isStrict) return values[name];
-    const advice = didYouMean(name, Object.keys(values)) || '; list its values in the field settings';
+    if (name in values) return values[name];
+    const advice =
+      didYouMean(name, Object.keys(values)) ||
+      `; list its values, as in settings: { '${name}': [10, 1000] }, or first check '${name}' in node.settings`;
     throw new UsageError(`the adapter reads the unknown setting '${name}'${advice}`);
   };
   const get = (target: object, name: string | symbol): unknown =>

@@ -1,5 +1,6 @@
 // The adapter interface for systems whose nodes differ.
 
+import type { StoreWithRoles } from '../../../harness/api/adapter-roles.ts';
 import type { Store } from '../adapter.ts';
 
 export {
@@ -8,6 +9,10 @@ export {
   type StoreWithRoles,
   systemFields,
 } from '../../../harness/api/adapter-roles.ts';
+
+export function hasRoles({ roles, compose }: StoreWithRoles): boolean {
+  return roles !== undefined || compose !== undefined;
+}
 
 /** Functions that talk to a running node. At the top of an adapter, they apply only to the roles that serve clients. */
 export const nodeHooks = [

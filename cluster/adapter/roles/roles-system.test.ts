@@ -46,10 +46,6 @@ describe('an adapter with roles', () => {
     expect(plan('partition:app..mail', { system }).summary.roles?.at(-1)).toMatchObject({ isStandIn: true });
   });
 
-  it('is not assumed of an adapter that keeps its own state under these names', () => {
-    expect(systemOf({ start, roles: new Map(), clients: [] }).roles).toBeUndefined();
-  });
-
   it('applies hooks at the top only to the roles that serve clients', () => {
     const { roles = [] } = systemOf({
       roles: { app: { start }, db: { start } },
@@ -163,16 +159,6 @@ describe('the properties of a role', () => {
       { group: 'web', term: 9 },
       { group: 'web', term: 9 },
       { group: 'sql', term: 2 },
-    ]);
-  });
-
-  it('are neither reported as unknown fields nor dropped in silence', () => {
-    expect(system.definitionWarnings).toEqual([]);
-    expect(systemOf({ start, roles: { sql: {} } }).definitionWarnings).toEqual([
-      expect.stringContaining("clients: 'sql'"),
-    ]);
-    expect(systemOf({ start, compose: './c.yml' }).definitionWarnings).toEqual([
-      expect.stringContaining('compose is ignored'),
     ]);
   });
 });

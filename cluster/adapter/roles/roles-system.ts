@@ -5,7 +5,6 @@ import type { Node, NodeSoftware } from '../../../harness/core/environment.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import { groupBy } from '../../../harness/core/group-by.ts';
 import type { System, SystemRole } from '../../../harness/core/system.ts';
-import type { AdapterReading } from '../adapter-reading.ts';
 import { adapterSystem } from '../adapter-system.ts';
 import type { Placement } from '../startup/placement.ts';
 import { validateStore } from '../validate-adapter.ts';
@@ -14,7 +13,7 @@ import { joinRoles } from './join-roles.ts';
 import { layOut, type NodeLayout } from './layout.ts';
 import { OrderedStartup } from './ordered-startup.ts';
 import { replacedImages, roleAdapter, softwareOfRoles } from './role-adapter.ts';
-import { nodeHooks } from './role-fields.ts';
+import { nodeHooks, type StoreWithRoles } from './role-fields.ts';
 import { commandWithRunAddresses } from './run-addresses.ts';
 
 export interface SystemOptions {
@@ -30,10 +29,9 @@ export interface SystemOptions {
 
 /** Throws UsageError. */
 export function rolesSystem(
-  reading: AdapterReading,
+  adapter: StoreWithRoles,
   { subject, directory, image, services }: SystemOptions,
 ): System {
-  const { adapter } = reading;
   const layouts = withSubject(subject, () => layOut(adapter, services));
   const replaced = replacedImages(image, layouts);
   let nodes: readonly Node[] = [];
@@ -41,7 +39,7 @@ export function rolesSystem(
   const lifecycle = lifecycleOf(startup, layouts);
   const roles = [...groupBy(layouts, ({ role }) => role)].map(([name, members]): SystemRole => {
     const store = roleAdapter(adapter, name, members);
-    const problem = validateStore(store, reading.actions);
+    const problem = validateStore(store);
     if (problem !== undefined) throw new UsageError(`${subject} ${problem} (for the role ${name})`);
     const isStandIn = adapter.roles?.[name]?.standIn === true;
     if (isStandIn && members.some(({ servesClients }) => servesClients))
@@ -62,7 +60,7 @@ export function rolesSystem(
       ...(members.every(({ isOneShot }) => isOneShot) && { isOneShot: true }),
       ...(isStandIn && { isStandIn }),
       ...(members.some(({ mayComplete }) => mayComplete) && { mayComplete: true }),
-      system: { ...adapterSystem(store, reading, { directory, image: ownImage, placement }), ...lifecycle },
+      system: { ...adapterSystem(store, { directory, image: ownImage, placement }), ...lifecycle },
     };
   });
   const { systemOf, ...joined } = joinRoles(roles);

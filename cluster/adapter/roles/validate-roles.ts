@@ -1,8 +1,7 @@
-// Validates the fields of an adapter with roles. Each role's other fields are validated like any adapter's.
+// Validates the fields `roles`, `compose` and `clients`. Each role's other fields are validated like any adapter's.
 
-import { allowedInstead } from '../../../harness/core/nearest-word.ts';
-import { adapterFields, roleFields } from '../field-names.ts';
-import { restartPolicies, type StoreWithRoles } from './role-fields.ts';
+import { ifOwnAdvice, ownAdvice } from '../own-advice.ts';
+import { hasRoles, restartPolicies, type StoreWithRoles } from './role-fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -11,14 +10,18 @@ const maxCount = 15;
 const startFields = ['start', 'image', 'dockerfile', 'context', 'packages', 'versions', 'files', 'count'];
 
 /** A clause without its subject, or `undefined` if the fields are valid. */
-export function validateRoles(adapter: StoreWithRoles): string | undefined {
+export function findLayoutError(adapter: StoreWithRoles): string | undefined {
   const { roles = {}, compose, clients } = adapter as unknown as Fields;
+  if (!hasRoles(adapter))
+    return clients === undefined
+      ? undefined
+      : `has clients, which needs roles or compose. ${ifOwnAdvice(adapter, 'clients')}`;
   if (compose !== undefined && !isStrings([compose].flat()))
-    return "has an invalid compose; expected a path, such as './docker-compose.yml'";
+    return `has an invalid compose; expected a path, such as './docker-compose.yml'. ${ifOwnAdvice(adapter, 'compose')}`;
   if (clients !== undefined && !isStrings([clients].flat()))
-    return `has invalid clients; expected ${compose === undefined ? "a role, such as 'app'" : "a service and its port, such as 'app:8080'"}`;
+    return `has invalid clients; expected ${compose === undefined ? "a role, such as 'app'" : "a service and its port, such as 'app:8080'"}. ${ifOwnAdvice(adapter, 'clients')}`;
   if (!isObject(roles) || (compose === undefined && Object.keys(roles).length === 0))
-    return 'has invalid roles; expected an object such as { db: { start }, app: { count: 2, start } }';
+    return `has invalid roles; expected an object such as { db: { start }, app: { count: 2, start } }. ${ifOwnAdvice(adapter, 'roles')}`;
   const clash =
     compose === undefined ? undefined : startFields.find((field) => Object(adapter)[field] !== undefined);
   if (clash !== undefined)
@@ -33,21 +36,18 @@ export function validateRoles(adapter: StoreWithRoles): string | undefined {
 function findRoleError(name: string, role: unknown, adapter: StoreWithRoles): string | undefined {
   const hasCompose = adapter.compose !== undefined;
   if (!/^[A-Za-z0-9][\w-]{0,36}$/.test(name)) return "with an invalid name; expected a name such as 'db'";
-  if (!isObject(role)) return 'that is not an object';
-  const unknown = Object.keys(role).find((field) => !roleFields.includes(field));
-  if (unknown !== undefined) {
-    const advice = adapterFields.includes(unknown)
-      ? 'move it to the top of the adapter'
-      : allowedInstead(unknown, roleFields);
-    return `with the unknown field '${unknown}'; ${advice}`;
-  }
+  if (!isObject(role))
+    return `that is not an object. If roles is your own state, ${ownAdvice(adapter, ['roles'])}`;
   const misplaced = (hasCompose ? startFields : ['services']).find((field) => role[field] !== undefined);
   if (misplaced !== undefined)
     return `with ${misplaced}, which ${hasCompose ? 'the Compose file decides' : 'needs compose'}`;
-  const { count = 1, oneShot = false, ports = [], restart = 'no' } = role;
+  const { count = 1, ports = [], restart = 'no' } = role;
   if (!Number.isInteger(count) || Number(count) < 1 || Number(count) > maxCount)
     return `with an invalid count; expected 1 to ${maxCount}`;
-  if (typeof oneShot !== 'boolean') return 'with an invalid oneShot; expected true or false';
+  const flag = ['oneShot', 'standIn'].find(
+    (field) => role[field] !== undefined && typeof role[field] !== 'boolean',
+  );
+  if (flag !== undefined) return `with an invalid ${flag}; expected true or false`;
   if (!restartPolicies.some((policy) => policy === restart))
     return `with an invalid restart; expected one of ${restartPolicies.join(', ')}`;
   const list = ['services', 'dependsOn'].find(

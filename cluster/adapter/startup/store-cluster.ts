@@ -15,7 +15,7 @@ import { raftLogVariable } from '../../../harness/facts/raft-roles.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import type { AdapterSoftware } from '../adapter-images.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
-import { type Poll, PollConnections, type PollWrapper } from '../clients/poll-connections.ts';
+import { type Poll, PollConnections } from '../clients/poll-connections.ts';
 import { type StartFacts, storeNode } from '../nodes/store-node.ts';
 import { awaitListening } from './await-listening.ts';
 import { prepareNode } from './first-start.ts';
@@ -46,9 +46,7 @@ export class StoreCluster<Connection> {
   /** What happened, if the store lost the write of the smoke check. */
   lostFirstWrite: string | undefined;
   readonly #epochs = new WeakMap<Node, Epoch>();
-  /** Reading these fields during a run would make them count as an unpinned adapter's own switches. */
-  readonly #store: Omit<Store<Connection>, 'raft' | 'strictCas' | 'availableWithMajority'>;
-  readonly #declaresRaft: boolean;
+  readonly #store: Store<Connection>;
   readonly #polls: PollConnections<Connection>;
   readonly #releases: Releases;
   readonly #ports: readonly string[];
@@ -72,18 +70,11 @@ export class StoreCluster<Connection> {
   #hasAnswered = false;
   #hasPassedCheck = false;
 
-  constructor(
-    store: Store<Connection>,
-    ports: readonly string[],
-    releases: Releases,
-    placement?: Placement,
-    wrapPoll?: PollWrapper,
-  ) {
+  constructor(store: Store<Connection>, ports: readonly string[], releases: Releases, placement?: Placement) {
     this.#placement = placement;
     this.#releases = releases;
     this.#store = store;
-    this.#declaresRaft = store.raft === true;
-    this.#polls = new PollConnections(store, wrapPoll);
+    this.#polls = new PollConnections(store);
     this.#ports = ports;
     this.settings = Object.fromEntries(
       Object.entries(store.settings ?? {}).map(([name, [first = '']]) => [name, first]),
@@ -310,7 +301,7 @@ export class StoreCluster<Connection> {
     const { incarnation } = this.epochOf(node);
     const output = {
       [assertionVariable]: assertionFile(node, incarnation),
-      ...(this.#declaresRaft && { [raftLogVariable]: raftLogFile(node, incarnation) }),
+      ...(this.#store.raft && { [raftLogVariable]: raftLogFile(node, incarnation) }),
     };
     await startProcess(this.#store, node, { ...command, env: { ...output, ...env } });
   }

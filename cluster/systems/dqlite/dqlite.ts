@@ -27,7 +27,7 @@ export function dqlite(): Store {
   };
 }
 
-export default { faultline: '0.10', ...dqlite() };
+export default dqlite();
 
 async function textOf(reply: Response): Promise<string> {
   return (await reply.text()).trim();

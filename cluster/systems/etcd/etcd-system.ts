@@ -1,6 +1,6 @@
 import type { SystemDefinition } from '../../../harness/core/system.ts';
 import { storeSystem } from '../../adapter/store-system.ts';
-import { type EtcdOptions, etcd, maxValueBytes } from './etcd.ts';
+import { type EtcdOptions, etcd } from './etcd.ts';
 
 export function servesRegisters({ objects }: EtcdOptions): boolean {
   return objects?.includes('register') ?? true;
@@ -10,8 +10,6 @@ export function etcdSystem(options: EtcdOptions = {}, image?: string): SystemDef
   return {
     ...storeSystem(etcd(options), undefined, image),
     isKnownRaft: true,
-    // The adapter's fields for these need a pin, which would change the other additions of its tests.
-    ...(servesRegisters(options) && { deletesRegisters: true, maxValueBytes }),
     async stop(node) {
       // After SIGTERM a leader waits 7 s for a successor, and all nodes are stopping.
       await node.signal('SIGKILL');

@@ -20,6 +20,9 @@ export interface EtcdOptions {
   readonly snapshotCount?: number;
 }
 
+/** By default a request may have 1.5 MiB, and a cas holds two values. */
+const maxValueBytes = 700_000;
+
 export function etcd({
   name: system = 'etcd',
   objects: used,
@@ -91,6 +94,7 @@ export function etcd({
     },
     finishRejoin: promoteLearner,
     objects: Object.fromEntries(Object.entries(objects).filter(([object]) => used?.includes(object) ?? true)),
+    ...((used?.includes('register') ?? true) && { delete: true, maxValueBytes }),
     // With these words etcd refuses a request before it proposes it.
     definite: ['ECONNREFUSED', 'is too large', 'too many', 'duplicate key', 'not supported for learner'],
   };
@@ -482,7 +486,4 @@ function valueOf({ value }: Entry): unknown {
   return JSON.parse(decoded(value));
 }
 
-/** By default a request may have 1.5 MiB, and a cas holds two values. */
-export const maxValueBytes = 700_000;
-
-export default { faultline: '0.10', ...etcd(), raft: true, delete: true, maxValueBytes } satisfies Store;
+export default { ...etcd(), raft: true } satisfies Store;

@@ -102,7 +102,7 @@ export function mariadb({ locks = false, snapshots = false } = {}): Store<Socket
   };
 }
 
-export default { faultline: '0.10', ...mariadb() };
+export default mariadb();
 
 export function installCommand(data: string): readonly string[] {
   return ['mariadb-install-db', `--datadir=${data}/db`, '--auth-root-authentication-method=normal'];

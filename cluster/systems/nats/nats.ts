@@ -105,7 +105,7 @@ function subjectOf(key: string): string {
   return `$KV.registers.${key}`;
 }
 
-export default { faultline: '0.10', ...nats() };
+export default nats();
 
 interface Connection {
   readonly socket: Socket;

@@ -66,7 +66,7 @@ export function ovsdb({ atLeader = false } = {}): Store<Client> {
   };
 }
 
-export default { faultline: '0.10', ...ovsdb(), raft: true } satisfies Store<Client>;
+export default { ...ovsdb(), raft: true } satisfies Store<Client>;
 
 /** The servers send each other JSON-RPC notifications. */
 function raftMessage({ method, params }: Readonly<Record<string, unknown>>): object {

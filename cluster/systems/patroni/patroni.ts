@@ -82,4 +82,4 @@ export function patroni({ sync = false } = {}): Store<Socket> {
   };
 }
 
-export default { faultline: '0.10', ...patroni() };
+export default patroni();

@@ -155,7 +155,7 @@ function objectsWith(transact: Transact): NonNullable<Store<Socket>['objects']> 
   };
 }
 
-export default { faultline: '0.10', ...postgres() };
+export default postgres();
 
 /** Runs the operations of a transaction one after the other, and returns them with their results. */
 async function inOrder<Result>(

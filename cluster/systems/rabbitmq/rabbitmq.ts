@@ -100,7 +100,7 @@ export function rabbitmq({ isQuorum = false } = {}): Store<Connection> {
   };
 }
 
-export default { faultline: '0.10', ...rabbitmq() };
+export default rabbitmq();
 
 async function declare(
   connection: Connection,

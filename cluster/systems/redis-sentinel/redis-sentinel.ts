@@ -89,7 +89,7 @@ export function redisSentinel(): Store<Redis> {
   };
 }
 
-export default { faultline: '0.10', ...redisSentinel() };
+export default redisSentinel();
 
 /** Redis runs a script without others between its commands. */
 const swap = `if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end

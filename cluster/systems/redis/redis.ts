@@ -42,7 +42,7 @@ export function redis({ fsync = 'always' }: { readonly fsync?: 'always' | 'every
   };
 }
 
-export default { faultline: '0.10', ...redis() };
+export default redis();
 
 /** Redis runs a script without others between its commands. */
 const swap = `if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end

@@ -32,7 +32,7 @@ export function tarantool({ sync = false } = {}): Store<Socket> {
   };
 }
 
-export default { faultline: '0.10', ...tarantool() };
+export default tarantool();
 
 /** What each server runs at its start. */
 function program({ data, listen, nodes, number }: StoreNode, sync: boolean): string {

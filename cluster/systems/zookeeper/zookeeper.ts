@@ -99,7 +99,7 @@ function nameOf(key: string): string {
   return key.replaceAll('/', '.');
 }
 
-export default { faultline: '0.10', ...zookeeper() };
+export default zookeeper();
 
 const operations = { create: 1, delete: 2, getData: 4, setData: 5, getChildren: 8, sync: 9 };
 const errors = { none: 0, noNode: -101, badVersion: -103, nodeExists: -110 };

@@ -57,7 +57,7 @@ async function runsActions(matrix: Matrix): Promise<boolean> {
   const [first] = combinationsOf({ ...matrix, workloads: [actions], seeds: [1] }, 1);
   const { system = '', env } = first?.flags ?? {};
   if (!isSystemFile(String(system))) return false;
-  return (await systemFromFile(String(system), String(env))).adapterSteps?.runsByDefault === true;
+  return (await systemFromFile(String(system), String(env))).adapterSteps !== undefined;
 }
 
 /** Fills in the system's default faults if none are given. */

@@ -137,7 +137,7 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
     files,
     images,
     stopAtNs: simulation.stopAtNs,
-    containers: typeof software === 'object' ? software.containers : undefined,
+    containers: software?.containers,
     ...(trace !== undefined && { trace }),
     ...(simulation.inspection !== undefined && { inspection: simulation.inspection }),
     ...(onSpawn && { onSpawn }),

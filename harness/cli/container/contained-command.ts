@@ -75,7 +75,7 @@ export async function runInContainer(
 
 async function softwareOf(store: SimulatedStore): Promise<NodeSoftware> {
   const { software } = (await systemOfConfig(store)) ?? systemNamed(store.system ?? '')?.make({}) ?? {};
-  return typeof software === 'object' ? software : {};
+  return software ?? {};
 }
 
 /** For the packages that the container can see. */

@@ -15,7 +15,7 @@ afterAll(() => place[Symbol.asyncDispose]());
 /** n1 leads, and the other nodes have this role. */
 async function run(others: string, fields: string, flags: string, nodes = 3) {
   const adapter = `import { post, storeWith } from './store.mjs';
-export default { faultline: '0.8', ...storeWith(({ number }) => (number === 1 ? 'leader' : '${others}')), ${fields} };`;
+export default { ...storeWith(({ number }) => (number === 1 ? 'leader' : '${others}')), ${fields} };`;
   await place.writeAdapter(adapter);
   return place.simulate(
     `register --system ./adapter.mjs --nodes ${nodes} --without rerun --seed 1 --rate 20 ${flags}`,

@@ -40,7 +40,7 @@ describe('a gate', { timeout: 300_000 }, () => {
   it('gives one verdict for valid, invalid, unknown and broken tests', async () => {
     await writeFile(
       join(place.path, 'broken.mjs'),
-      `export default { faultline: '0.8', name: 'broken', start: () => ['/does/not/exist'], read: () => 1, write: () => 1 };`,
+      `export default { name: 'broken', start: () => ['/does/not/exist'], read: () => 1, write: () => 1 };`,
     );
     const sim = { workload: 'register', environment: 'sim', nodes: 3, nemesis: ['partition'] };
     const tests = {

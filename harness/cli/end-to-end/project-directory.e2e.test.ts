@@ -1,6 +1,6 @@
 // Commands in the project that `init` writes.
 
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, expect, it } from 'vitest';
@@ -47,22 +47,14 @@ it("a subdirectory uses the project's results until it has its own", { timeout: 
   expect((await run(source, 'runs')).output).not.toContain('invalid');
 });
 
-it('a gate and its runs list an unpinned adapter’s misspelled field as not checked', {
-  timeout: 200_000,
-}, async () => {
-  await writeAdapter('misspelled.mjs', "faultline: undefined, neverLoged: ['CORRUPT']");
-  const { output } = await run(
-    place.path,
-    `gate store --system ./misspelled.mjs --seeds 1 --out gates ${briefly}`,
-  );
-  expect(output.replaceAll(/\s+/g, ' ')).toMatch(
-    /not checked.*field 'neverLoged'|field 'neverLoged': not checked/i,
-  );
-  const gates = join(place.path, 'gates');
-  const [results = ''] = (await readdir(gates, { recursive: true })).filter((file) =>
-    file.endsWith('results.json'),
-  );
-  expect(await readFile(join(gates, results), 'utf8')).toContain('"misspelled-field"');
+it.each([
+  ["neverLoged: ['CORRUPT']", "did you mean 'neverLogged'?"],
+  ['faultline: 0.10', 'has 0.1 for the version of Faultline; write a string'],
+])('an adapter with %s is refused', async (fields, message) => {
+  await writeAdapter('refused.mjs', fields);
+  const { exitCode, output } = await run(place.path, `test register --system ./refused.mjs ${briefly}`);
+  expect(exitCode, output).toBe(exitCodes.usage);
+  expect(output.replaceAll(/\s+/g, ' ')).toContain(message);
 });
 
 it('the configuration suits an adapter that gets localhostPorts later', async () => {

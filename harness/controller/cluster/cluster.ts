@@ -6,7 +6,6 @@ import { localhostOptions } from '../../core/localhost-routes.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { realTime } from '../../core/time/run-time.ts';
 import { faultNeeds, needsOfRunning } from '../../nemesis/registry.ts';
-import { upWithExcuseExits } from '../released/excuse-exits.ts';
 import type { RunState } from '../state/run-state.ts';
 import type { RunningTest } from '../state/running-test.ts';
 import type { TestPlan } from '../state/test-plan.ts';
@@ -19,7 +18,7 @@ export interface Cluster extends RunningTest {
 export async function startEnvironment(plan: TestPlan, state: RunState): Promise<Cluster> {
   const { usualPorts, fixedPorts, software, folder } = plan.system;
   const exits = new ExitWatch(plan, state);
-  const environment = await upWithExcuseExits(plan.environment, {
+  const environment = await plan.environment.up({
     nodes: plan.summary.nodes,
     ports: plan.system.ports,
     ...defined({ usualPorts, fixedPorts, software, folder }),

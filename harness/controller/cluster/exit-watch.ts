@@ -95,8 +95,7 @@ export class ExitWatch {
     if (seen.child !== undefined) return this.#onChildCrash(seen, seen.child.delayMs);
     const exit = this.#withFacts(seen);
     const node = this.nodes.find(({ name }) => name === exit.node);
-    const isExplained =
-      exit.conditions !== undefined || exit.isRequested === true || seen.plannedBecause !== undefined;
+    const isExplained = exit.conditions !== undefined || exit.isRequested === true;
     const error = isExplained ? undefined : startError(exit, this.#plan.system.ports, node);
     if (error !== undefined)
       return exit.stage === 'startup' ? this.#state.abort(error) : this.#state.endFor(error);
@@ -122,9 +121,7 @@ export class ExitWatch {
     const conditions = operating?.conditionsOf(node) ?? [];
     const uses = operating?.usedBy(node) ?? [];
     const downServices = uses.filter((each) => operating?.conditionsOf(each).includes('removed'));
-    const isUnplanned = exit.isRequested !== true && exit.plannedBecause === undefined;
-    const plannedBecause = isUnplanned ? system.explainExit(exit, stage === 'startup') : undefined;
-    const mayBeJob = system.mayComplete(node) || plannedBecause !== undefined;
+    const isUnplanned = exit.isRequested !== true;
     const { text, cause = '' } = fatalErrorOf(exit);
     return {
       ...exit,
@@ -134,8 +131,7 @@ export class ExitWatch {
       ...(operating && { at: operating.clock.now(), uses }),
       ...(downServices.length > 0 && { downServices }),
       ...(conditions.length > 0 && { conditions }),
-      ...(plannedBecause !== undefined && { plannedBecause }),
-      ...(mayBeJob && isUnplanned && { mayBeJob }),
+      ...(isUnplanned && system.mayComplete(node) && { mayBeJob: true }),
       ...(isUnplanned && this.#isSupervised(exit, stage) && { isSupervised: true }),
     };
   }
@@ -167,8 +163,7 @@ export class ExitWatch {
       // A campaign passes --stop-on-crash for a store that has served in another run.
       if (hasDied || isRegisterBug || (stopOnCrash === true && exit.code !== 0))
         return this.#state.endForCrash();
-    } else if (exit.plannedBecause !== undefined && exit.isSupervised !== true)
-      return observer.note?.(`${exit.node} has exited: ${exit.plannedBecause}`);
+    }
     if (exit.isSupervised !== true || node === undefined)
       return this.#state.abort(neverServed(exit, node?.logFiles[0]));
     observer.note?.(`restarting ${exit.node}`);
@@ -230,12 +225,9 @@ export class ExitWatch {
     return false;
   }
 
-  /** Whether the node exits again and again without a fault: by a crash, or as its system has planned. */
-  keepsExiting(node: NodeName): boolean {
-    const planned = this.#state.exits.filter(
-      (exit) => exit.node === node && exit.plannedBecause !== undefined,
-    );
-    return planned.length > 1 || (this.hasCrashed(node) && this.recentExits(node, Infinity) > 1);
+  /** Whether the node's latest exit was a crash, and not its first exit. */
+  keepsCrashing(node: NodeName): boolean {
+    return this.hasCrashed(node) && this.recentExits(node, Infinity) > 1;
   }
 
   #isCrash(exit: RecordedExit): boolean {

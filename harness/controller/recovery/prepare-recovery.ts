@@ -47,7 +47,7 @@ export function prepareRecovery(
     judgedSoFar: () => state.judgedSoFar(),
     facts: () => ({
       gone: nodes.map(({ name }) => name).filter(isGone),
-      keepsCrashing: nodes.some(({ name }) => exits.keepsExiting(name)),
+      keepsCrashing: nodes.some(({ name }) => exits.keepsCrashing(name)),
     }),
     hasCrashed: () => exits.hasNewCrash,
   });

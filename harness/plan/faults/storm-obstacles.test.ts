@@ -25,9 +25,3 @@ it.each<[string, Partial<TestConfig>, RegExp]>([
 ])('refuses %s with %j', (nemesis, more, message) => {
   expect(() => plan(nemesis, more)).toThrow(message);
 });
-
-it("leaves the name to an adapter's own fault", () => {
-  const storm = { about: 'floods a node', start: async () => {}, stop: async () => {} };
-  const system = { ...plan('none').system, faults: { storm } };
-  expect(plan('storm:n1', { system, nodes: 1 }).faults).toEqual(['storm']);
-});

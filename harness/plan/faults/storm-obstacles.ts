@@ -4,7 +4,7 @@ import type { System } from '../../core/system.ts';
 import { stormFault } from '../../facts/storm-conditions.ts';
 import type { FaultTargets } from '../../nemesis/fault-targets.ts';
 import { parseRoleTarget } from '../../nemesis/roles/role-target.ts';
-import { faultsOfStorm, hasStorm, maySyncLater } from '../../nemesis/storm/storm-faults.ts';
+import { faultsOfStorm, maySyncLater } from '../../nemesis/storm/storm-faults.ts';
 import type { TestConfig } from '../config/test-config.ts';
 
 interface Test {
@@ -15,7 +15,7 @@ interface Test {
 }
 
 export function* stormObstacles({ config, system, faults, targets }: Test): Generator<string> {
-  if (!hasStorm(faults, system) || (config.faultCalls ?? config.faults) !== undefined) return;
+  if (!faults.includes(stormFault) || (config.faultCalls ?? config.faults) !== undefined) return;
   const roles = (targets[stormFault] ?? []).map(parseRoleTarget);
   if (roles.some((role) => role === undefined || role.target !== undefined))
     yield '--nemesis: storm chooses its own nodes, so its target can only be a role';

@@ -73,27 +73,26 @@ export async function systemFromFile(
   const exported = await defaultExportOf(path, '--system');
   if (isWholeSystem(exported)) return adoptSystem(exported);
   const subject = `--system ${path}:`;
-  const written = readAdapter(exported, subject, await readFile(path, 'utf8'));
+  const written = readAdapter(exported, subject);
   // Resolved like `import.meta.dirname`, which the adapter uses to locate its binary.
   const file = await realpath(path);
   const directory = dirname(file);
   const isRunning = isOfRunningNodes(environment);
-  const { start, compose } = written.adapter;
-  const adapter = withMembers(labelCalls(written.adapter as Store, file), {
+  const { start, compose } = written;
+  const adapter = withMembers(labelCalls(written as Store, file), {
     // Nodes that are already running need only the adapter's client functions.
     ...(isRunning && start === undefined && { start: () => [] }),
     ...changes,
   });
-  const reading = { ...written, adapter };
-  if (!reading.hasRoles || compose === undefined) return buildSystem(reading, { subject, directory, image });
+  if (compose === undefined) return buildSystem(adapter, { subject, directory, image });
   const files = [compose].flat();
   const { record, mask, shardVariables, ...project } = await loadProject(files, directory);
   if (!isRunning && project.refusals.length > 0)
     throw new UsageError(describeRefusals(files, project.refusals));
-  const system = buildSystem(reading, { subject, directory, image, services: project.services });
+  const system = buildSystem(adapter, { subject, directory, image, services: project.services });
   return {
     ...system,
-    definitionWarnings: [...system.definitionWarnings, ...(isRunning ? [] : project.warnings)],
+    definitionWarnings: isRunning ? [] : project.warnings,
     compose: {
       files: files.map((each) => resolve(directory, each)),
       project,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { smallestSize } from '../../../workloads/registry.ts';
-import type { EnvironmentOptions, EnvironmentProvider, UnexpectedExit } from '../../api/environment.ts';
+import type { EnvironmentOptions, EnvironmentProvider } from '../../api/environment.ts';
 import type { Node } from '../../api/node.ts';
 import type { Client, System } from '../../api/system.ts';
 import type { Workload } from '../../api/workload.ts';
@@ -10,7 +10,7 @@ import { adoptConfig, adoptSystem, adoptWorkload, publishSystem } from './adopt.
 class Counting implements System {
   readonly name = 'counting';
   readonly ports = [];
-  readonly explainExit = 'a member of its own';
+  readonly listsOutage = 'a member of its own';
   #starts = 0;
   get description(): { starts: number } {
     return { starts: this.#starts };
@@ -27,7 +27,6 @@ class Counting implements System {
 }
 
 const node = { name: 'n1' } as Node;
-const exit: UnexpectedExit = { node: 'n1', code: 3, signal: null, lastWords: '' };
 const withMembers = (members: object): System => Object.assign(new Counting(), members);
 
 describe('a system', () => {
@@ -41,33 +40,24 @@ describe('a system', () => {
     const system = adoptSystem(withMembers({ extra: 1, faults: undefined, warnings: async () => {} }));
     expect(system).not.toHaveProperty('extra');
     expect(system).not.toHaveProperty('leaders');
-    expect(system.explainExit(exit, false)).toBeUndefined();
+    expect(system.listsOutage('an error')).toBe(false);
     expect(system.faults).toEqual({});
     expect(await system.warnings([], AbortSignal.abort())).toEqual([]);
   });
 
-  it('explains exits with excuseExit, also in a role', () => {
-    const own = withMembers({
-      excuseExit(this: System, { code }: UnexpectedExit) {
-        return `${this.name} ${code}`;
-      },
-    });
-    const roles = [{ name: 'db', nodes: ['n1'], clientNodes: [], system: own }];
-    expect(adoptSystem(own).explainExit(exit, false)).toBe('counting 3');
-    expect(adoptSystem(withMembers({ roles })).roles?.[0]?.system.explainExit(exit, false)).toBe(
-      'counting 3',
-    );
+  it('is refused if its software is not an object', () => {
+    expect(() => adoptSystem(withMembers({ software: 'etcd' }))).toThrow("{ packages: ['etcd-server'] }");
   });
 
   it('of ours hides its internal members from a user, and gets them back from a changed copy', () => {
-    const ours = { ...adoptSystem(withMembers({ leaderless: true })), explainExit: () => 'internal' };
+    const ours = { ...adoptSystem(withMembers({ leaderless: true })), listsOutage: () => true };
     const { leaderless: _, ...copy } = publishSystem(ours);
-    expect(copy).not.toHaveProperty('explainExit');
+    expect(copy).not.toHaveProperty('listsOutage');
     const system = adoptSystem({ ...copy, name: 'changed' });
-    expect([system.name, system.leaderless, system.explainExit(exit, false)]).toEqual([
+    expect([system.name, system.leaderless, system.listsOutage('an error')]).toEqual([
       'changed',
       undefined,
-      'internal',
+      true,
     ]);
   });
 });
@@ -81,17 +71,14 @@ describe('a workload', () => {
   };
   const adopted = (members: object) => ({ ...adoptWorkload({ ...plain, ...members }) });
 
-  it.each([true, null, () => 1, { times: 2 }])(
-    'may have its own recheck and closingGenerator: %s',
-    (value) => {
-      expect(adopted({ recheck: value, closingGenerator: value })).toEqual(plain);
-    },
-  );
+  it.each([true, null, () => 1, { generator: none }])('is refused with %o for a last phase', (value) => {
+    expect(() => adopted({ recheck: value })).toThrow('has an invalid recheck');
+    expect(() => adopted({ closingGenerator: value })).toThrow('has an invalid closingGenerator');
+  });
 
   it('keeps the phases that have a generator', () => {
     const phases = { recheck: { quietTimeMs: 0, generator: none }, closingGenerator: none };
     expect(adopted(phases)).toEqual({ ...plain, ...phases });
-    expect(() => adopted({ recheck: { generator: none } })).toThrow('needs quietTimeMs');
   });
 
   it('is also adopted when a function makes it', () => {
@@ -100,18 +87,14 @@ describe('a workload', () => {
   });
 });
 
-it("an environment's onExcusedExit reports an exit after a disk error", async () => {
-  const exits: UnexpectedExit[] = [];
+it('an environment keeps its methods', async () => {
   const own: EnvironmentProvider = {
     name: 'own',
-    async up({ onExcusedExit }) {
-      onExcusedExit?.('n2');
+    async up() {
       throw new Error(this.name);
     },
   };
   const environment = adoptConfig({ workload: 'register', environment: own })
     .environment as EnvironmentProvider;
-  const options = { onUnexpectedExit: (seen: UnexpectedExit) => void exits.push(seen) } as EnvironmentOptions;
-  await expect(environment.up(options)).rejects.toThrow('own');
-  expect(exits).toMatchObject([{ node: 'n2', failedDiskCalls: { ofProcess: 1 } }]);
+  await expect(environment.up({} as EnvironmentOptions)).rejects.toThrow('own');
 });

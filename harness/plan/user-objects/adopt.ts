@@ -8,13 +8,14 @@ import type { EnvironmentName, FaultName, WorkloadName } from '../../api/names.t
 import type { System as PublicSystem } from '../../api/system.ts';
 import type { Workload as PublicWorkload, WorkloadSize } from '../../api/workload.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
+import { UsageError } from '../../core/errors.ts';
 import type { RoleSystem, SystemDefinition } from '../../core/system.ts';
 import { systemDefaults } from '../../core/system-defaults.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { TestConfig } from '../config/test-config.ts';
-import { lastPhasesOf, withExcusedExits } from '../released/library-members.ts';
 import { knownMembers } from './known-members.ts';
 import { environmentMembers, systemMembers, workloadMembers } from './public-members.ts';
+import { validateLastPhases } from './validate-workload.ts';
 
 /** A test. `faultline test --help-all` and docs/reference/configuration.md describe each setting and its default. */
 export interface PublicConfig extends Omit<TestConfig, 'workload' | 'system' | 'environment' | 'nemesis'> {
@@ -81,18 +82,21 @@ export function adoptSystem(given: PublicSystem): SystemDefinition {
 }
 
 function adoptNodes(given: PublicSystem): RoleSystem {
+  if (given.software !== undefined && typeof given.software !== 'object')
+    throw new UsageError(
+      `the system ${given.name} has an invalid software; expected an object such as { packages: ['etcd-server'] }`,
+    );
   return knownMembers(given, systemMembers, {
     ...systemDefaults,
     ...(Reflect.get(given, internals) as object | undefined),
-    ...(given.excuseExit && { explainExit: given.excuseExit.bind(given) }),
   });
 }
 
 export function adoptWorkload(given: PublicWorkload): Workload {
-  return knownMembers(given, workloadMembers, lastPhasesOf(given));
+  validateLastPhases(given);
+  return knownMembers(given, workloadMembers);
 }
 
 function adoptEnvironment(given: PublicEnvironment): EnvironmentProvider {
-  const up: EnvironmentProvider['up'] = (options) => given.up(withExcusedExits(options));
-  return knownMembers(given, environmentMembers, { up });
+  return knownMembers(given, environmentMembers);
 }

@@ -5,7 +5,7 @@ import type { System } from '../../api/system.ts';
 import type { Workload } from '../../api/workload.ts';
 import type { MemberList } from './known-members.ts';
 
-export const systemMembers: MemberList<Omit<System, 'excuseExit' | 'roles'>> = {
+export const systemMembers: MemberList<Omit<System, 'roles'>> = {
   name: true,
   isBuiltIn: true,
   ports: true,
@@ -59,7 +59,7 @@ export const systemMembers: MemberList<Omit<System, 'excuseExit' | 'roles'>> = {
   shards: true,
 };
 
-export const workloadMembers: MemberList<Omit<Workload, 'recheck' | 'closingGenerator'>> = {
+export const workloadMembers: MemberList<Workload> = {
   name: true,
   object: true,
   calls: true,
@@ -69,6 +69,8 @@ export const workloadMembers: MemberList<Omit<Workload, 'recheck' | 'closingGene
   generator: true,
   finalGenerator: true,
   finalSeesAll: true,
+  recheck: true,
+  closingGenerator: true,
   checker: true,
   required: true,
   firstSuccessTimeoutMs: true,
@@ -77,8 +79,9 @@ export const workloadMembers: MemberList<Omit<Workload, 'recheck' | 'closingGene
   model: true,
 };
 
-export const environmentMembers: MemberList<Omit<EnvironmentProvider, 'up'>> = {
+export const environmentMembers: MemberList<EnvironmentProvider> = {
   name: true,
+  up: true,
   epochMs: true,
   simulatesController: true,
   attached: true,

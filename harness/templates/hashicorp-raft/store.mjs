@@ -58,7 +58,6 @@ async function sendToLeader({ nodes, reach }, what, signal) {
 }
 
 export default {
-  faultline: '0.10',
   name: 'hashicorp-raft',
   // `faultline fuzz` draws from these values; the first is the default.
   settings: { trailingLogs: [100, 5], snapshotEntries: [8192, 1] },

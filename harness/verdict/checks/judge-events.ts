@@ -9,7 +9,6 @@ import type { Ruling } from '../excuses/excuses.ts';
 import {
   absentKeyError,
   loggedException,
-  misspelledField,
   slowLap,
   slowShutdown,
   slowUnderLoad,
@@ -52,7 +51,6 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
       ),
     ),
     ...missedMoments(run),
-    ...ignoredFields(run),
     ...unusedSettings(run),
     ...keysRefused(run),
     ...keysLeftUnread(run),
@@ -105,17 +103,6 @@ function missedMoments({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
     if (typeof reason !== 'string' || others.includes(undefined)) return [];
     const sentence = `${name} could not aim, so no voter is known to have crashed between two vote requests`;
     return excusedEvent(`${name} between two vote requests`, sentence, { ...unaimedFault, reason });
-  });
-}
-
-function ignoredFields({ plan }: JudgedRun): readonly ExcusedEvent[] {
-  return (plan.misspelledFields ?? []).flatMap(({ name, meant }) => {
-    const signature = `the adapter's field '${name}'`;
-    const reason =
-      name === meant
-        ? 'its own code reads it, so it counts as a switch of its own'
-        : `there is no such field; rename it if you meant '${meant}'`;
-    return excusedEvent(signature, `${signature} was not checked or used`, { ...misspelledField, reason });
   });
 }
 

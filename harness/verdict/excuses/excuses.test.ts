@@ -74,14 +74,6 @@ it("an exit during the run's own shutdown is not listed, unless it is a crash", 
   expect(judged({ isRequested: true, stage: 'shutdown', signal: 'SIGSEGV' }).result.validity).toBe('invalid');
 });
 
-it('a planned exit is excused, unless it is a memory fault or exits are strict', () => {
-  const own = { isSupervised: undefined, code: null, signal: 'SIGUSR1' };
-  const planned = { ...own, plannedBecause: 'a reboot' };
-  const exits = [exitAt(1, planned), exitAt(2, own), exitAt(3, { ...planned, signal: 'SIGSEGV' })];
-  expect(rulings([], exits)).toEqual(['planned', 'crash', 'crash']);
-  expect(rulings([], [exitAt(1, planned)], { strictExits: true })).toEqual(['crash']);
-});
-
 describe('a supervised process', () => {
   it('may give up while its service is down, and once more', () => {
     const exits = [9, 10, 20, 25, 90, 95].map((seconds) => exitAt(seconds));

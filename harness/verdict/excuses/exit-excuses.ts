@@ -206,16 +206,4 @@ export const exitExcuses = [
     exit: ({ restartedBy }) =>
       restartedBy !== undefined && `other tooling restarts it, with the policy "${restartedBy}"`,
   },
-  {
-    id: 'planned',
-    level: 'detail',
-    text: {
-      what: 'Any exit',
-      nodes: 'A node of a `System` whose own code announces the exit',
-      howLong: 'As long as that code says',
-      why: 'The system or its fault has stopped the node on purpose.',
-    },
-    exit: ({ plannedBecause }) =>
-      plannedBecause !== undefined && `the system had planned it (${plannedBecause})`,
-  },
 ] as const satisfies readonly Excuse[];

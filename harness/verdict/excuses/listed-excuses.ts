@@ -303,18 +303,6 @@ export const unconnectedProgram = {
   },
 } as const satisfies Excuse;
 
-export const misspelledField = {
-  id: 'misspelled-field',
-  level: 'warning',
-  effect: 'valid',
-  text: {
-    what: 'An ignored member of the adapter whose name resembles a field, or a setting that it reads without declaring it',
-    nodes: 'Every node',
-    howLong: 'The whole run',
-    why: 'An adapter may have members of its own.',
-  },
-} as const satisfies Excuse;
-
 export const unreadSetting = {
   id: 'unread-setting',
   level: 'warning',
@@ -355,7 +343,6 @@ export const gapExcuses: readonly Excuse[] = [
   unseenRaft,
   idleRaftRules,
   raftDoubt,
-  misspelledField,
   unreadSetting,
 ];
 
@@ -384,7 +371,6 @@ export const listedExcuses = [
   refusedCas,
   absentKeyError,
   unconnectedProgram,
-  misspelledField,
   unreadSetting,
   tolerated,
 ] as const;

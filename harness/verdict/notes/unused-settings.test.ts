@@ -5,16 +5,13 @@ import { settingFacts, unusedSettings } from './unused-settings.ts';
 
 function sentencesAfter(start: (settings: SettingValues) => unknown, isPartial = false): readonly string[] {
   const [settings, reads] = [{ size: 1, sync: true }, new Set<string>()];
-  start(watchedSettings(settings, reads, false));
-  const facts = settingFacts({ settings, namedSettings: ['size'] }, [...reads]);
+  start(watchedSettings(settings, reads));
+  const facts = settingFacts({ namedSettings: ['size'] }, [...reads]);
   return unusedSettings({ ...facts, isPartial }).map(({ sentence }) => sentence);
 }
 
-it('names both sides of a misspelled setting', () => {
-  expect(sentencesAfter(({ sise }) => sise)).toEqual([
-    "the setting 'size' had no effect",
-    "the setting 'sise' was undefined",
-  ]);
+it('names a setting that was given and never read', () => {
+  expect(sentencesAfter(({ sync }) => sync)).toEqual(["the setting 'size' had no effect"]);
 });
 
 it('names no setting that is read in any way, or might have been read later', () => {

@@ -40,7 +40,6 @@ async function status(node) {
 }
 
 export default {
-  faultline: '0.8',
   name: 'pysyncobj',
   // The library's default, and a small threshold.
   settings: { snapshotEntries: [5000, 50] },

@@ -111,7 +111,6 @@ const workloads = {
 };
 
 export default {
-  faultline: '0.8',
   name: 'switches',
   ...layouts[layout],
   ...workloads[workload],

@@ -18,7 +18,7 @@ import {
   whyUnsupported,
   withStrikes,
 } from '../../../nemesis/registry.ts';
-import { hasStorm, maySyncLater } from '../../../nemesis/storm/storm-faults.ts';
+import { maySyncLater } from '../../../nemesis/storm/storm-faults.ts';
 import { environments } from '../../../plan/environments.ts';
 import { versionPairs } from '../../../plan/faults/version-pair.ts';
 import { roleTargets } from './role-targets.ts';
@@ -42,7 +42,7 @@ export function searchedFaults(
   const excepted = parse('--except', except);
   const supported = supportedFaults(system, options, nodes);
   const storm = { syncsLater: maySyncLater(system) };
-  const mayStorm = hasStorm(supported, system) && !excepted.includes(stormFault);
+  const mayStorm = supported.includes(stormFault) && !excepted.includes(stormFault);
   if (nemesis === undefined) {
     const all = [...supported.filter((fault) => fault !== stormFault), ...own];
     const faults = all.filter((fault) => !excepted.includes(fault));
@@ -62,9 +62,7 @@ export function searchedFaults(
     its.some((each) => each !== fault),
   );
   const named = parse('--nemesis', entries.map(faultOf));
-  const faults = withStrikes(named, system).filter(
-    (fault) => named.includes(fault) || !excepted.includes(fault),
-  );
+  const faults = withStrikes(named).filter((fault) => named.includes(fault) || !excepted.includes(fault));
   // Damage on a follower shows only after a failover. `corrupt` kills nodes anyway, but only one at a time.
   const addsKill =
     faults.includes('corrupt') &&
@@ -74,7 +72,7 @@ export function searchedFaults(
     roleTraitsOf(system).syncsLater !== true;
   return {
     faults,
-    ...((mayStorm || hasStorm(named, system)) && { storm }),
+    ...((mayStorm || named.includes(stormFault)) && { storm }),
     ...(addsKill && { undrawnFaults: ['kill'] }),
     targeted: { ...systemTargets(system, faults), ...Object.fromEntries(targeted) },
   };

@@ -65,7 +65,7 @@ export function namedWorkloads(text: string): readonly string[] {
 function servedWorkloads(system: System): readonly string[] {
   const served = servedObjects(system);
   const names = workloads.filter(({ object }) => Object.hasOwn(served, object)).map(({ name }) => name);
-  if (system.adapterSteps?.runsByDefault === true) return [actions, ...names];
+  if (system.adapterSteps !== undefined) return [actions, ...names];
   return names.length === 0 ? ['register'] : names;
 }
 

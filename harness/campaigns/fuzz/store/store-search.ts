@@ -7,7 +7,6 @@ import type { System } from '../../../core/system.ts';
 import { serverRoles } from '../../../core/system-roles.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
 import { stormFault } from '../../../facts/storm-conditions.ts';
-import { hasStorm } from '../../../nemesis/storm/storm-faults.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { resolveSettings, settingNames } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
@@ -69,7 +68,7 @@ async function plannedSearch(options: SearchOptions, onlySize?: number): Promise
   const found = { ...search, ...(await searchedWorkloads(search, system, options)) };
   // Only some trials have storms, and those need the other faults.
   const { nemesis = [] } = options;
-  if (hasStorm(found.faults, system)) {
+  if (found.faults.includes(stormFault)) {
     const { nemesis: ofStorms = [] } = stormSettings(found);
     await planConfig({ ...drawTest(found, 1), nemesis: ofStorms.length > 0 ? ofStorms : nemesis });
   }

@@ -242,7 +242,7 @@ function overriddenExceptions({ except = [] }: SearchOptions, { faults }: StoreS
 }
 
 function prebuiltImage({ software }: System): Pick<FuzzTarget, 'image'> {
-  if (typeof software !== 'object') return {};
+  if (software === undefined) return {};
   const { images = [], dockerfile, builds = {}, containers } = software;
   if (dockerfile !== undefined || Object.keys(builds).length > 0) return {};
   const image = containers === undefined ? images.at(-1) : images.join(',');

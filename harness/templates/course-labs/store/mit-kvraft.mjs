@@ -2,7 +2,6 @@
 import { clerk, servers, unreliable } from './servers.mjs';
 
 export default {
-  faultline: '0.10',
   ...servers,
   name: 'mit-kvraft',
   client: clerk,

@@ -2,7 +2,6 @@
 import { send, servers, unreliable } from './servers.mjs';
 
 export default {
-  faultline: '0.10',
   ...servers,
   name: 'mit-raft',
   objects: {

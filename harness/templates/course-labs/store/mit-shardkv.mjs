@@ -2,7 +2,6 @@
 import { clerk, send, servers, unreliable } from './servers.mjs';
 
 export default {
-  faultline: '0.10',
   ...servers,
   name: 'mit-shardkv',
   prepare: (node, signal) => send(node, { f: 'begin' }, signal),

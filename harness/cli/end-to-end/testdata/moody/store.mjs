@@ -8,7 +8,6 @@ async function ask({ host, port }, line, signal) {
 }
 
 export default {
-  faultline: '0.8',
   name: 'moody',
   start: ({ listen, data }) => ['/usr/bin/python3', `${import.meta.dirname}/server.py`, ...listen.client.split(':'), data],
   read: (node, key, signal) => ask(node, key, signal),

@@ -6,7 +6,6 @@ async function call({ url }, key, options) {
 }
 
 export const storeThat = (habit) => ({
-  faultline: '0.8',
   name: 'shedding',
   start: ({ listen }) => [process.execPath, `${import.meta.dirname}/server.mjs`, habit, listen.client],
   read: (node, key, signal) => call(node, key, { signal }),

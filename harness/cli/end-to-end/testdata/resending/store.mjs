@@ -6,7 +6,6 @@ async function post({ url }, body, signal) {
 }
 
 export const storeThat = (habit) => ({
-  faultline: '0.8',
   name: 'resending',
   raft: true,
   clientsFollowLeader: true,

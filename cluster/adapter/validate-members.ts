@@ -1,33 +1,19 @@
-// The rules for a pinned adapter: every member is a field, and every field has its shape.
+// Checks that every member of an adapter is a field, and that every field has its shape. A check that is misspelled or malformed would
+// otherwise be left out, and the test could pass without it.
 
 import { stepFields } from './actions/declared-steps.ts';
 import { adapterFields, fieldMeantBy, roleFields } from './field-names.ts';
-import {
-  aFunction,
-  fieldShapes,
-  isRecord,
-  misshapenFields,
-  pinOnlyShapes,
-  roleFieldShapes,
-  type Shapes,
-} from './field-shapes.ts';
+import { fieldShapes, isRecord, roleFieldShapes, type Shapes } from './field-shapes.ts';
+import { ifOwnAdvice, ownAdvice } from './own-advice.ts';
 import type { StoreWithRoles } from './roles/role-fields.ts';
 
 const faultFields = ['about', 'start', 'stop', 'tookEffect', 'own'];
-const ownAdvice = "move a helper or state into the module, or under 'own'";
 
 /** A clause without its subject, or `undefined` if all members are valid. */
 export function findMemberError(adapter: StoreWithRoles): string | undefined {
-  const problem = findFieldError(adapter, adapterFields, {
-    ...fieldShapes,
-    ...pinOnlyShapes,
-    state: aFunction,
-  });
+  const problem = findFieldError(adapter, adapterFields, fieldShapes);
   if (problem !== undefined) return `has ${problem}`;
-  const { roles, compose, clients } = adapter;
-  if (clients !== undefined && roles === undefined && compose === undefined)
-    return 'has clients, which needs roles or compose';
-  for (const [name, role] of recordsIn(roles)) {
+  for (const [name, role] of recordsIn(adapter.roles)) {
     const misplaced = memberNames(role).find(
       (each) => adapterFields.includes(each) && !roleFields.includes(each),
     );
@@ -40,10 +26,8 @@ export function findMemberError(adapter: StoreWithRoles): string | undefined {
 }
 
 function findFieldError(owner: object, fields: readonly string[], shapes: Shapes): string | undefined {
-  const unknown = findUnknown(owner, fields);
-  if (unknown !== undefined) return unknown;
-  const [misshapen] = misshapenFields(owner, shapes);
-  if (misshapen !== undefined) return `an invalid ${misshapen}; expected ${shapes[misshapen]?.expected}`;
+  const problem = findUnknown(owner, fields) ?? findMisshapen(owner, shapes);
+  if (problem !== undefined) return problem;
   for (const field of stepFields) {
     const inherited = findInherited(Object(Reflect.get(owner, field)));
     if (inherited !== undefined) return `${field} with ${inherited}`;
@@ -55,12 +39,31 @@ function findFieldError(owner: object, fields: readonly string[], shapes: Shapes
   return undefined;
 }
 
+/** Names all unknown members at once, so that one edit fixes them. */
 function findUnknown(owner: object, fields: readonly string[]): string | undefined {
-  const name = memberNames(owner).find((each) => !fields.includes(each));
-  if (name === undefined) return undefined;
-  const meant = fieldMeantBy(name, fields);
-  const suggestion = meant === undefined ? '' : `did you mean '${meant}'? If not, `;
-  return `the unknown field '${name}'; ${suggestion}${ownAdvice}`;
+  const names = [...new Set(memberNames(owner))].filter((each) => !fields.includes(each));
+  if (names.length === 0) return undefined;
+  const unsetFields = fields.filter((field) => !(field in owner));
+  const guesses = names.flatMap((name) => {
+    const meant = fieldMeantBy(name, unsetFields);
+    if (meant === undefined) return [];
+    return names.length === 1 ? `'${meant}'` : `'${meant}' for '${name}'`;
+  });
+  const listed = names.map((name) => `'${name}'`).join(', ');
+  const unknown = `the unknown ${names.length === 1 ? 'field' : 'fields'} ${listed}`;
+  const advice = `your own helpers and state, ${ownAdvice(owner, names)}`;
+  return guesses.length === 0
+    ? `${unknown}; for ${advice}`
+    : `${unknown}; did you mean ${guesses.join(', ')}? For ${advice}`;
+}
+
+function findMisshapen(owner: object, shapes: Shapes): string | undefined {
+  for (const [field, { matches, expected }] of Object.entries(shapes)) {
+    const value: unknown = Reflect.get(owner, field);
+    if (value !== undefined && !matches(value, owner))
+      return `an invalid ${field}; expected ${expected}. ${ifOwnAdvice(owner, field)}`;
+  }
+  return undefined;
 }
 
 /** Roles, actions and properties are read by their keys, which leave out the methods of a class. */

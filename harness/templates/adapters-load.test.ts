@@ -1,4 +1,4 @@
-// Every adapter that `init` writes has the latest pin, and follows its rules.
+// Every adapter that `init` writes loads.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +8,6 @@ import { readAdapter } from '../../cluster/adapter/read-adapter.ts';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
 import { systems } from '../../cluster/systems/registry.ts';
 import type { StoreWithRoles } from '../api/adapter-roles.ts';
-import { latestPin } from '../core/pinned-versions.ts';
 import { actionsFile, adapterFile } from './adapter-file.ts';
 import { composeMembers } from './compose-start.ts';
 import { courseLabs } from './course-labs.ts';
@@ -27,18 +26,16 @@ afterAll(() => {
 });
 
 /** Throws if the adapter breaks a rule. Reading a Compose project needs Docker, so only the fields of such an adapter are checked. */
-async function pinOf(path: string): Promise<unknown> {
+async function load(path: string): Promise<object> {
   const { default: adapter } = (await import(path)) as { default: StoreWithRoles };
-  return adapter.compose === undefined
-    ? storeSystem(adapter).pin
-    : Reflect.get(readAdapter(adapter, path).adapter, 'faultline');
+  return adapter.compose === undefined ? storeSystem(adapter) : readAdapter(adapter, path);
 }
 
 it.each([
   ['example', undefined],
   ['image', imageMembers('my-store:1')],
   ['compose', composeMembers(['compose.yaml'], [])],
-])('new adapters are pinned: %s', async (kind, members) => {
+])('new adapters load: %s', async (kind, members) => {
   const languages = ['javascript', 'typescript', 'python', 'go'] as const;
   const objects = Object.keys(firstObjects) as FirstObjectName[];
   const files = [
@@ -49,7 +46,7 @@ it.each([
   for (const [i, { path, text }] of files.entries()) {
     const file = join(directory, `${kind}-${i}-${path}`);
     writeFileSync(file, text.replace("from 'faultline'", `from ${library}`));
-    expect(await pinOf(file), text).toBe(latestPin);
+    expect(await load(file), text).toHaveProperty('name');
   }
 });
 
@@ -57,10 +54,10 @@ it.each([
   `harness/templates/${goExample}/store.mjs`,
   ...courseLabs.map((lab) => `harness/templates/course-labs/store/${lab}.mjs`),
   ...new Set(systems.flatMap(({ file }) => file ?? [])),
-])('the copy of %s is pinned', async (file) => {
-  expect(await pinOf(join(root, file))).toBe(latestPin);
+])('the copy of %s loads', async (file) => {
+  expect(await load(join(root, file))).toHaveProperty('name');
 });
 
-it('no bundled system is pinned', () => {
-  expect(systems.filter((entry) => entry.make({}).pin !== undefined)).toEqual([]);
+it.each(systems)('the system $name loads', ({ make }) => {
+  expect(make({})).toHaveProperty('name');
 });
