@@ -9,7 +9,7 @@ import type { Consistency } from '../built-in/server/request.ts';
 import { registerSystem } from '../built-in/system/register-system.ts';
 import { dqlite } from './dqlite/dqlite.ts';
 import type { EtcdOptions } from './etcd/etcd.ts';
-import { etcdSystem, servesRegisters } from './etcd/etcd-system.ts';
+import { etcdSystem } from './etcd/etcd-system.ts';
 import { galera } from './mariadb/galera.ts';
 import { mariadb } from './mariadb/mariadb.ts';
 import { nats } from './nats/nats.ts';
@@ -42,8 +42,6 @@ export interface SystemEntry {
   readonly isBuiltIn: boolean;
   /** The source of the adapter that `faultline init NAME` copies, as for `scriptPath`. */
   readonly file?: string;
-  /** As for the system that it makes. */
-  readonly deletesRegisters?: boolean;
   /** Throws UsageError for an option that the system does not have. */
   make(options: SystemOptions): System;
 }
@@ -230,7 +228,7 @@ function registerWith(reads: Consistency, about: string): SystemEntry {
 
 function etcdWith(name: string, about: string, options: EtcdOptions): SystemEntry {
   const entry = withoutMutants(name, about, anySize, (image) => etcdSystem({ name, ...options }, image));
-  return { ...entry, file: 'cluster/systems/etcd/etcd.ts', deletesRegisters: servesRegisters(options) };
+  return { ...entry, file: 'cluster/systems/etcd/etcd.ts' };
 }
 
 function knownRaft(entry: SystemEntry): SystemEntry {

@@ -3,7 +3,6 @@
 import type { Json } from '../../checkers/json.ts';
 import type * as api from '../api/system.ts';
 import type { NodeName } from './environment.ts';
-import type { PinnedVersion } from './pinned-versions.ts';
 
 export type * from '../api/system.ts';
 
@@ -42,12 +41,8 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted>, Syste
   readonly deletesRegisters?: true;
   /** Its registers also hold ASCII strings of up to this size. */
   readonly maxValueBytes?: number;
-  /** The version that its adapter was written for. */
-  readonly pin?: PinnedVersion;
   /** No node ever takes over from its primary. */
   readonly hasFixedPrimary?: true;
-  /** Its adapter has no pin, and sets a field that version 0.7 introduced. */
-  readonly usesFieldOf07?: true;
   /** The names that its adapter has looked up in `node.settings` in this run. */
   readSettings?(): readonly string[];
   /** The files that its adapter has put into the nodes' data directories, relative to those. */

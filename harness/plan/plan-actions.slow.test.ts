@@ -197,12 +197,6 @@ describe('the workload actions', () => {
     expect(await check({ always: { a: nothing }, eventually: { e: nothing } }, 40_000)).toEqual([]);
   });
 
-  it.each(['eventualy', 'allways', 'invariants'])('rejects properties in %s', async (field) => {
-    await expect(async () => test(systemOf({ actions, [field]: { p: () => false } }))).rejects.toThrow(
-      `'${field}', which would never run`,
-    );
-  });
-
   it('waits more than a minute for a property, and then checks the others again', async () => {
     let tries = 0;
     const { result } = await test(
@@ -258,6 +252,7 @@ describe('the workload actions', () => {
     [{ actions, eventually: nothing }, 'has an invalid eventually'],
     [{ actions, state: {} }, 'has an invalid state; expected a function'],
     [{ actions, eventualy: {} }, "did you mean 'eventually'"],
+    [{ actions, invariants: {} }, "did you mean 'always'"],
     [{ actions, always: actions }, 'whose name another action or property has'],
     [{ actions: { suite: { command: ['true'] } } }, 'must say which of its failures are violations'],
   ])('rejects %o', (fields, message) => {

@@ -2,10 +2,6 @@ import type { SystemDefinition } from '../../../harness/core/system.ts';
 import { storeSystem } from '../../adapter/store-system.ts';
 import { type EtcdOptions, etcd } from './etcd.ts';
 
-export function servesRegisters({ objects }: EtcdOptions): boolean {
-  return objects?.includes('register') ?? true;
-}
-
 export function etcdSystem(options: EtcdOptions = {}, image?: string): SystemDefinition {
   return {
     ...storeSystem(etcd(options), undefined, image),

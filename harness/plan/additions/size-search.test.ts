@@ -13,7 +13,7 @@ const largeValueBytes = 409_600;
 /** `refuses` is asked about the calls for large values. */
 function runWith(refuses: (bytes: number, call: Op) => boolean, without: string[] = []) {
   const config = { largeValueBytes, warmUpMs: 1_000, timeLimitMs: 3_000, without: ['laps', ...without] };
-  const plan = planWith({ faultline: '0.10', maxValueBytes: 1e6 }, config);
+  const plan = planWith({ maxValueBytes: 1e6 }, config);
   const { ops, history } = historyUnder(plan, {
     refuses: (call) => isLargeKey(call.key) && refuses(valueBytesOf(call.key, largeValueBytes), call),
   });

@@ -10,7 +10,7 @@ it.each([
   const warningsWith = (fields: object) => {
     const fixed = {
       environment: 'sim',
-      system: systemWith({ faultline: '0.10', ...fields }),
+      system: systemWith(fields),
       without: [name],
     };
     const search = { fixed, workloads: [{ name: 'register' }], faults: ['kill'] };
