@@ -1,7 +1,7 @@
 // The names of an adapter's fields, and suggestions for other names.
 
 import type { Adapter } from '../../harness/api/adapter-actions.ts';
-import { nearestWord } from '../../harness/core/nearest-word.ts';
+import { meantWord } from '../../harness/core/nearest-word.ts';
 import { actionFields } from './actions/declared-steps.ts';
 import { fieldShapes } from './field-shapes.ts';
 import { systemFields } from './roles/role-fields.ts';
@@ -37,8 +37,5 @@ export function fieldMeantBy(name: string, fields: readonly string[]): string | 
   if (Object.hasOwn(synonyms, name)) return fields.find((field) => field === synonyms[name]);
   // Any short name is near some field.
   if (name.length < 4) return fields.find((field) => field === name.toLowerCase());
-  return nearestWord(
-    name,
-    fields.filter((field) => field[0] === name[0]?.toLowerCase()),
-  );
+  return meantWord(name, fields);
 }

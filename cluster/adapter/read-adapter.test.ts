@@ -86,6 +86,8 @@ describe('an adapter', () => {
       "fields 'pool', 'request'; for your own helpers and state, write own: { pool, request }",
     ],
     [{ pool: [], dockerImage: 'kv' }, "did you mean 'image' for 'dockerImage'?"],
+    [{ count: 0, call: nothing }, "fields 'count', 'call'; for your own helpers"],
+    [{ Dockerfile: 'kv' }, "did you mean 'dockerfile'?"],
     [{ reads: 0 }, "unknown field 'reads'; for your own helpers"],
     [{ state: new Map() }, 'If it is your own helper or state, write own: { state } and use this.own.state'],
     [{ roles: new Map() }, 'write own: { roles }'],

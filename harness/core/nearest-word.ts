@@ -6,7 +6,7 @@ import { lookalikes, synonyms } from './foreign-words.ts';
 const minLengthForTwoEdits = 7;
 
 /** What the user probably meant by a word of another tool, a typo or an abbreviation. No suggestion is better than a wrong one. */
-function meantWord(word: string, words: readonly string[]): string | undefined {
+export function meantWord(word: string, words: readonly string[]): string | undefined {
   const kebabCase = word.replaceAll(/(?<=[a-z])[A-Z]/g, '-$&').toLowerCase();
   const counterparts = Object.keys(synonyms).filter((name) => synonyms[name]?.includes(kebabCase));
   if (counterparts.length > 0 || lookalikes.includes(kebabCase))

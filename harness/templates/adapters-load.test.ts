@@ -58,6 +58,6 @@ it.each([
   expect(await load(join(root, file))).toHaveProperty('name');
 });
 
-it.each(systems)('the system $name loads', ({ make }) => {
-  expect(make({})).toHaveProperty('name');
+it.each(systems)('the system $name loads', (entry) => {
+  expect(entry.make({})).toHaveProperty('name');
 });

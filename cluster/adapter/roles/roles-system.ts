@@ -1,7 +1,7 @@
 // Builds one `System` from an adapter with roles. Each role is a system of identical nodes, and each call goes to the node's role.
 
 import type { Service } from '../../../docker/compose/compose-services.ts';
-import type { Node, NodeSoftware } from '../../../harness/core/environment.ts';
+import type { Node } from '../../../harness/core/environment.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import { groupBy } from '../../../harness/core/group-by.ts';
 import type { System, SystemRole } from '../../../harness/core/system.ts';
@@ -64,8 +64,7 @@ export function rolesSystem(
     };
   });
   const { systemOf, ...joined } = joinRoles(roles);
-  const ofRole = (role: string) =>
-    (roles.find(({ name }) => name === role)?.system.software ?? {}) as NodeSoftware;
+  const ofRole = (role: string) => roles.find(({ name }) => name === role)?.system.software ?? {};
   const software = softwareOfRoles(layouts, ofRole, replaced);
   return {
     ...joined,
