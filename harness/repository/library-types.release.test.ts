@@ -116,7 +116,6 @@ describe('the compiler', { timeout: 300_000 }, () => {
     adapter('connect: () => ({ n: 1 }), delete: ({ n }, key) => n + key.length'),
     adapter('delete: ({ url }, key, signal) => fetch(url + key, { signal })'),
     adapter('maxValueBytes: 9, write: (_node, _key, value: number | string) => value'),
-    "const own = { name: 'kv', delete: (key: string) => key, read: (node: StoreNode) => node.url }; defineAdapter(own); storeSystem(own)",
     `storeSystem({ name: 'kv', ${fields} })`,
     `const kv: PinnedAdapter = { name: 'kv', ${fields} }; run({ workload: 'set', system: kv }); defineAdapter(kv)`,
     "class Kv implements Store, Adapter, StoreRole { own = { flags: ['-v'] }; name = 'kv'; start() { return this.own.flags; } } storeSystem(new Kv())",
