@@ -17,7 +17,9 @@ export function recordedChecksOf(run: Members, results: Members): Members | unde
     liveness: { excused: events.filter(({ signature }) => signature === 'did not recover') },
     nodes: {
       checklist: itemsOf('node'),
-      excused: events.filter(({ sentence }) => /^\S+ (?:did not (?:come back|catch up)|may (?:fail|not have caught))/.test(String(sentence))),
+      excused: events.filter(({ sentence }) =>
+        /^\S+ (?:did not (?:come back|catch up)|may (?:fail|not have caught))/.test(String(sentence)),
+      ),
     },
   };
   return Object.fromEntries(

@@ -64,7 +64,6 @@ describe('the verdict', () => {
     expect(
       conclude(ending('valid', { plan: { ...plan, config: { system: './a.mjs' } } })).sentence,
     ).toContain('recorded, system: register, 1 node');
-    // Runs of earlier versions have no recorded advice.
     expect(conclude(ending('invalid', { plan })).conclusion).toBe('violation');
   });
 
