@@ -191,9 +191,7 @@ describe('the last value of a repeated flag counts, with a note', () => {
   });
 });
 
-it('accepts a patch number only for a known version', async () => {
-  expect(await complaint(['test', 'register', '--faultline', '0.5.0'])).toContain("unknown '0.5.0'");
-  using write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  await parse('test register --system etcd --env docker --faultline 0.6.1 --dry-run'.split(' '));
-  expect(write.mock.calls.join('')).toContain('witness-key');
+it('refuses a required version that is newer, or is not a version', async () => {
+  expect(await complaint(['test', 'register', '--faultline', '99.0'])).toContain('upgrade Faultline');
+  expect(await complaint(['test', 'register', '--faultline', 'latest'])).toContain('write a string such as');
 });

@@ -29,7 +29,7 @@ it('reads back moments and periods, relative to the start of the history', async
   expect(await readMarks(directory, 'n2', 1_000)).toEqual([]);
 });
 
-it('reads the marks that version 0.2.0 stored', async () => {
+it('reads stored marks', async () => {
   const { directory } = await runDirectory();
   const lines = '{"id":1,"wallMs":1010,"text":"compaction"}\n{"id":1,"wallMs":1030,"text":"compaction"}\n';
   await writeFile(join(directory, 'nodes/n1/marks.jsonl'), lines);

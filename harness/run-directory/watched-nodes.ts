@@ -1,4 +1,4 @@
-// Observations of nodes besides the history, for reports and never for a verdict. Old runs may lack all of it.
+// Observations of nodes besides the history, for reports and never for a verdict. A run may lack all of it.
 
 import type { Breach } from '../../checkers/raft/rule-names.ts';
 import type { Scene } from '../../checkers/raft/story.ts';

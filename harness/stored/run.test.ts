@@ -38,6 +38,11 @@ it.each(['whole\n⋮⋮\npart\n⋮\nend', 'whole\n⋮⋮\nend', 'whole\n⋮\nend
   },
 );
 
+it('leaves out an exit that the system had announced', () => {
+  const exits = [{ node: 'n1', plannedBecause: 'it rotates its keys' }, { node: 'n2' }];
+  expect(Object(migrated({ exits })).exits).toEqual([{ node: 'n2' }]);
+});
+
 it("gives a run's config and command today's names, and the first start that they had", () => {
   const plan = {
     faults: [{ name: 'power' }],

@@ -30,12 +30,19 @@ export function migrateRun(stored: unknown, results?: unknown): unknown {
   return update(completed, {
     plan: (plan) => ifObject(plan, migratePlan),
     verdict: (verdict) => ifObject(verdict, withReason),
-    exits: (exits) => eachObject(exits, migrateExit),
+    exits: (exits) => eachObject(Array.isArray(exits) ? exits.filter(isUnplanned) : exits, migrateExit),
   });
 }
 
 function migratePlan(stored: Members): Members {
-  const plan = omit(stored, 'writtenFor', 'isPinned', 'marksAddedCalls', 'scheduleDropsDeletes');
+  const plan = omit(
+    stored,
+    'writtenFor',
+    'isPinned',
+    'marksAddedCalls',
+    'scheduleDropsDeletes',
+    'misspelledFields',
+  );
   return update(withFirstStart({ additions: [], goals: [], ...plan }), {
     additions: migrateAdditions,
     turnedOff: migrateAdditions,
@@ -60,6 +67,11 @@ function withFirstStart(plan: Members): Members {
   });
 }
 
+/** Up to 0.10.0, a system could announce an exit, which was then recorded with its reason. */
+function isUnplanned(exit: unknown): boolean {
+  return membersOf(exit)['plannedBecause'] === undefined;
+}
+
 /** Up to 0.10.0, a long exception could be in the log's excerpt twice. */
 function migrateExit(exit: Members): Members {
   return update(exit, { lastWords: (text) => String(text).replace(/\n⋮⋮\n(?:[^]*\n⋮\n)?/, '\n⋮\n') });
@@ -72,6 +84,7 @@ export function migrateSimulation(stored: Members): Members {
     architecture: 'x64',
     courseHash: stored['hash'],
     signaled: false,
+    ...(stored['signaled'] === true && { signaledAtNs: Number(stored['simulatedMs']) * 1e6 }),
     fixedAddresses: true,
     fixedProcessNumbers: true,
     unsupportedCalls: [],

@@ -47,7 +47,7 @@ describe('in a run', () => {
     });
   });
 
-  it('a clock fault does not excuse it, but the excuse of a run from an earlier version does', async () => {
+  it('a clock fault does not excuse it, but an excuse for missed deadlines does', async () => {
     const fault: Event[] = [
       { process: 'nemesis', f: 'bump-clock', type: 'invoke' },
       { process: 'nemesis', f: 'bump-clock', type: 'info', value: { status: 'applied', evidence: {} } },

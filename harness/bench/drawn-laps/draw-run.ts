@@ -22,7 +22,7 @@ export interface Store {
   /** By default, as many as in a lap. */
   readonly warmUpCalls?: number;
   /** Its test lacks the addition `error-sample`. */
-  readonly isUnpinned?: boolean;
+  readonly lacksErrorSample?: boolean;
 }
 
 export const steady = (rate: number): Store => ({ before: () => rate, after: () => rate });
@@ -64,7 +64,14 @@ export function scoreOf(store: Store, runs: number, seed: number): Score {
 }
 
 function drawRun(store: Store, random: Random): DrawnRun {
-  const { before, after, error = 'busy', failsOnlyWrites = false, warmUpCalls, isUnpinned = false } = store;
+  const {
+    before,
+    after,
+    error = 'busy',
+    failsOnlyWrites = false,
+    warmUpCalls,
+    lacksErrorSample = false,
+  } = store;
   const nodes = random.pick([1, 2, 3, 4, 5]);
   const kinds = ['write', 'read', 'cas'].slice(0, random.pick([1, 2, 3]));
   const earlyLaps = random.pick([1, 2, 8, 16]);
@@ -85,7 +92,7 @@ function drawRun(store: Store, random: Random): DrawnRun {
     const series: LapSeries = { ...warmUp, lead: [], laps, sampledLaps };
     const weighing = weighLaps([doubtsOf(series)], {
       sampledLaps,
-      samplesErrors: !isUnpinned,
+      samplesErrors: !lacksErrorSample,
       isDisturbed: true,
       keepsCrashing: false,
     });
@@ -96,10 +103,10 @@ function drawRun(store: Store, random: Random): DrawnRun {
     if (weighing.rises.length === 0) return { verdict: 'valid', calls, isPrompt: laps.length <= 2 };
 
     const length = controlLapsFor(sampledLaps);
-    const controlLaps = Array.from({ length: (isUnpinned ? earlyLaps : 0) + length }, () =>
+    const controlLaps = Array.from({ length: (lacksErrorSample ? earlyLaps : 0) + length }, () =>
       tallyOfLap(drawLap(before, true)),
     );
-    const closing = controlSampleOf({ ...series, laps: controlLaps, sampledLaps: length }, !isUnpinned);
+    const closing = controlSampleOf({ ...series, laps: controlLaps, sampledLaps: length }, !lacksErrorSample);
     const control = { failures: [], errorShares: {}, calls: { closing, late: [] } };
     const answer = answerOfControl(weighing, control);
     const isUnexplained = answer === 'open' && isNewError(weighing, control);

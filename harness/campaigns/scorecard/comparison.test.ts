@@ -61,7 +61,7 @@ it('tells columns of the same system apart', () => {
   expect(names(card, card)).toEqual(['1: register', '2: register']);
 });
 
-it('does not compare a figure with one that an earlier version measured in another unit', () => {
+it('does not compare a figure with one that was measured in another unit', () => {
   const rates = (unit: 'per second' | 'ratio', values: readonly number[]): Row => ({
     ...held,
     name: 'reads',

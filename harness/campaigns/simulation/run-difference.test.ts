@@ -83,8 +83,8 @@ it('compares a stopped run only in the seconds before its stop', async () => {
 });
 
 it.each([
-  ['0.8.0', '{"simulatedMs":2500,"signaled":true,"signaledAtNs":2000000123}', 2_000_000_123],
-  ['0.7.0', '{"simulatedMs":2500,"signaled":true}', 2.5e9],
+  ['a stopped run', '{"simulatedMs":2500,"signaled":true,"signaledAtNs":2000000123}', 2_000_000_123],
+  ['a stored run without that time', '{"simulatedMs":2500,"signaled":true}', 2.5e9],
   ['a complete run', '{"simulatedMs":2500,"signaled":false}', undefined],
 ])('reads the time of the stop from the facts of %s', async (_, facts, expected) => {
   await writeFile(join(directory, 'simulation.json'), facts);

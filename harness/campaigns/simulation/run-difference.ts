@@ -19,7 +19,7 @@ export async function areIdentical(before: string, after: string): Promise<boole
 /** When a signal ended the run, in simulated time. For a run that did not record that, its end is close. */
 export async function stoppedAtNs(directory: string): Promise<number | undefined> {
   const facts = await readSimulationFacts(directory);
-  return facts?.signaled ? (facts.signaledAtNs ?? facts.simulatedMs * 1e6) : undefined;
+  return facts?.signaledAtNs;
 }
 
 /** Whether the nodes did the same in all whole seconds before that time. False if there is none. */

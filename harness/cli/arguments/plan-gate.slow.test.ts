@@ -67,26 +67,20 @@ it('a gate warns if it tests the built-in register beside an adapter', async () 
   expect((await dryRun('--env local', adapter)).stderr).not.toContain('built-in register');
 });
 
-async function planWithThreshold(fields: string) {
+async function planWithThreshold() {
   await using directory = await commandDirectory();
   const test = { workload: 'register', system: './store.mjs', seeds: '1..2', without: ['laps'] };
   const config = { tests: { test }, fuzz: { for: '1m' }, minAvailability: 0.5 };
-  await writeFile(join(directory.path, 'store.mjs'), adapter.replace('{', `{ ${fields}`));
+  await writeFile(join(directory.path, 'store.mjs'), adapter);
   await writeFile(join(directory.path, 'faultline.config.json'), JSON.stringify(config));
   return await directory.start('gate', '--dry-run');
 }
 
-it("a gate's threshold turns nothing off for a pinned adapter", async () => {
-  const { stdout, stderr } = await planWithThreshold("faultline: '0.8',");
+it("a gate's threshold turns nothing off", async () => {
+  const { stdout, stderr } = await planWithThreshold();
   expect(stderr).toContain('Faultline adds to 2 tests: failover, write-once-keys,');
-  expect(stdout + stderr).not.toMatch(/failover-timeout|not pinned/);
+  expect(stdout + stderr).not.toMatch(/failover-timeout/);
   expect(stdout).toMatch(/ fuzz .*--without laps/);
-});
-
-it("a gate's threshold leaves out the failover and the keys without a pin, and one line says so", async () => {
-  const { stdout, stderr } = await planWithThreshold('afterEveryStart() {},');
-  expect(stdout).toContain('--faultline 0.6 --failover-timeout 0s --seed 2');
-  expect(stderr.match(/not pinned.* would add the first failover, write-once keys/g)).toHaveLength(1);
 });
 
 it.each([

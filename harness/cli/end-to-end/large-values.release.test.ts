@@ -33,29 +33,29 @@ async function test(habit: string, more: string) {
 describe.skipIf(!canSimulate)('large values', { timeout: 300_000 }, () => {
   useStore('large-values');
   const flags = '--nodes 1 --large-value-bytes 409600 --fault-calls [[2200,"kill",["n1"]],[2600,"start"]]';
-  const itemOf = ({ checklist }: Verdict) => checklist?.find(({ name }) => name === 'large values');
+  const itemOf = ({ checklist }: Verdict) => checklist.find(({ name }) => name === 'large values');
 
   it('count as checked once they are read back', async () => {
     const verdict = await test('stores', flags);
     expect(verdict.sentence).toMatch(/^VALID/);
-    expect(itemOf(verdict)).toMatchObject({ status: 'met', evidence: { count: 12 } });
+    expect(itemOf(verdict)).toMatchObject({ status: 'met', evidence: { count: 14 } });
   });
 
   it('are a violation if they come back damaged', async () => {
     const { sentence } = await test('truncates', flags);
-    expect(sentence).toMatch(/^INVALID.*damaged: 65,536 bytes long.*12 values of 400 KiB \(4.9 MB in all\)/);
+    expect(sentence).toMatch(/^INVALID.*damaged: 65,536 bytes long.*14 values of 400 KiB \(5.7 MB in all\)/);
   });
 
-  it('are not checked if the store refuses them', async () => {
-    const verdict = await test('refuses', flags);
+  it('are not checked if the store refuses them, without size-search', async () => {
+    const verdict = await test('refuses', `${flags} --without size-search`);
     expect(verdict.sentence).toMatch(/^VALID/);
     expect(itemOf(verdict)).toBeUndefined();
     const event = verdict.excused?.find(({ signature }) => signature === 'large values');
     expect(event?.reason).toMatch(/accepted no value of 400 KiB.*too large/);
   });
 
-  it('get smaller with the pin 0.10, until the store accepts them', async () => {
-    const verdict = await test('refuses', `${flags} --faultline 0.10`);
+  it('get smaller until the store accepts them', async () => {
+    const verdict = await test('refuses', flags);
     expect(verdict.sentence).toMatch(/^VALID/);
     expect(itemOf(verdict)).toMatchObject({ status: 'met', evidence: { count: 86 } });
     const event = verdict.excused?.find(({ signature }) => signature === 'values over 64 KiB');

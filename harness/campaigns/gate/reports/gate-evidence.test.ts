@@ -119,7 +119,7 @@ it('what one system has shown does not count for another', () => {
   ]);
 });
 
-it('a gate with a test of an earlier version claims no counts', () => {
+it('a gate with a test without counts claims no counts', () => {
   const stored = { checklist: [{ ...linearizable, status: 'met', detail: '' } as const] };
   const gate = gateOf([test('a', stored), test('b', runOf(1, { kill: 1 }))]);
   expect(rowsOf(gate)[0]).toBe('Linearizability | met | in 2 tests');

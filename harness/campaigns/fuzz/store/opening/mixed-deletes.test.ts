@@ -3,7 +3,7 @@ import type { OpeningSearch } from './aims.ts';
 import { laterTests } from './opening-tests.ts';
 
 const search: OpeningSearch = {
-  fixed: { environment: 'sim', system: 'etcd', faultline: '0.8' },
+  fixed: { environment: 'sim', system: 'etcd' },
   workloads: [{ name: 'set' }, { name: 'register' }],
   faults: ['partition', 'kill'],
   deletesRegisters: true,
