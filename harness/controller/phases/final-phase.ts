@@ -49,12 +49,16 @@ export function endingEarly(test: ScheduleOptions): readonly Wrapper[] {
   return [...endings, withLastLook(doubtedKey, lookAt)];
 }
 
-export function thenReadBack({ workload, rate, finalMs }: ScheduleOptions): Wrapper {
+export function thenReadBack({ workload, rate, finalMs, stopOnCrash }: ScheduleOptions): Wrapper {
   const { readBacks = [], closingGenerator } = workload;
-  const rounds = closingGenerator
-    ? [closingGenerator]
-    : readBacks.map(({ reads, copies = 1 }) => pipe(reads, delay(1000 / rate / copies), timeLimit(finalMs)));
-  return (earlier) => rounds.reduce((before, calls) => informed(before, finalCalls(calls)), earlier);
+  if (closingGenerator) return (earlier) => informed(earlier, finalCalls(closingGenerator));
+  const rounds = readBacks.map(({ reads, copies = 1 }) =>
+    pipe(reads, delay(1000 / rate / copies), timeLimit(finalMs)),
+  );
+  return (earlier) => {
+    const whole = rounds.reduce((before, calls) => informed(before, finalCalls(calls)), earlier);
+    return stopOnCrash === true ? endingIfSilent(whole) : whole;
+  };
 }
 
 function withinFinalTimeout(
