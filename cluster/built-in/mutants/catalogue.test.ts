@@ -9,7 +9,6 @@ describe('the mutants', () => {
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
     for (const mutant of mutants) expect(mutantNamed(mutant.name)).toBe(mutant);
     expect(mutantNamed('toString')).toBeUndefined();
-    expect(mutantNamed('read-joins-round')).toBe(mutantNamed('stale-read'));
   });
 
   test('name only existing faults', () => {

@@ -24,10 +24,10 @@ async function started(args: readonly string[], isAllowed = true) {
 }
 
 describe('a node started with --mutant', () => {
-  test('is recognized by either form of the flag, and by a former name', async () => {
-    const names = [['--mutant=stale-read'], ['--mutant', 'stale-read'], ['--mutant=read-joins-round'], []];
+  test('is recognized by either form of the flag', async () => {
+    const names = [['--mutant=stale-read'], ['--mutant', 'stale-read'], []];
     const all = await Promise.all(names.map((args) => started(args)));
-    expect(all.map(({ options }) => options?.mutant)).toEqual([...Array(3).fill('stale-read'), undefined]);
+    expect(all.map(({ options }) => options?.mutant)).toEqual(['stale-read', 'stale-read', undefined]);
   });
 
   test('has the settings under which the bug shows, unless the command line overrides them', async () => {

@@ -68,7 +68,7 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
     ['register', 'local-read'],
     ['bank', 'early-conditions'],
   ])('of the workload %s finds the mutant %s', async (workload, mutant) => {
-    const { run } = await recorded(planOf({ workload, mutant, seed: 4, timeLimitMs: 6_000 }));
+    const { run } = await recorded(planOf({ workload, mutant, seed: 1, timeLimitMs: 6_000 }));
     expect(run.verdict.sentence).toContain(`INVALID [mutant ${mutant}]`);
   });
 

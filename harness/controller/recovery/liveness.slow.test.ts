@@ -11,31 +11,40 @@ import { verdictText } from '../../../reports/model/verdict/verdict-text.ts';
 import { kindsOfRun } from '../../campaigns/why/finding-of-run.ts';
 import { checkRunDirectory } from '../../check/check-run-directory.ts';
 import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
+import type { Node } from '../../core/environment.ts';
 import type { System } from '../../core/system.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { runChecklist } from '../../verdict/run-checklist.ts';
 import { runTest } from '../run-test.ts';
 
-/** The built-in register, which refuses some calls from its 100th on, for `outageMs`. */
+/** The built-in register, which refuses some calls for `outageMs` once a node has restarted. */
 function stalling(
   refuses: (call: Call, node: string) => boolean,
   outageMs = Infinity,
   code = 'refused',
+  refusesOtherwise: typeof refuses = () => false,
 ): System {
   const system = registerSystem();
-  let calls = 0;
-  let stalledAt = Infinity;
+  const started = new WeakSet<Node>();
+  // By node, so that a control run begins afresh.
+  const stalledAt = new WeakMap<Node, number>();
+  const nowMs = (node: Node): number => (node.time?.now() ?? 0) / 1e6;
   return {
     ...system,
+    start(node, nodes) {
+      if (started.has(node))
+        for (const each of nodes) stalledAt.set(each, stalledAt.get(each) ?? nowMs(node));
+      started.add(node);
+      return system.start(node, nodes);
+    },
     async openClient(node, ...rest) {
       const client = await system.openClient(node, ...rest);
       return {
         close: () => client.close(),
         async invoke(call, signal) {
-          const ms = (node.time?.now() ?? 0) / 1e6;
-          if (++calls === 100) stalledAt = ms;
-          const isRefused = ms >= stalledAt && ms - stalledAt < outageMs && refuses(call, node.name);
+          const stalledMs = nowMs(node) - (stalledAt.get(node) ?? -Infinity);
+          const isRefused = (stalledMs < outageMs ? refuses : refusesOtherwise)(call, node.name);
           return isRefused ? { type: 'fail', error: { code } } : client.invoke(call, signal);
         },
       };
@@ -44,6 +53,15 @@ function stalling(
 }
 
 const writes = ({ f }: Call) => f !== 'read';
+const allButN2 = (_: Call, node: string) => node !== 'n2';
+
+/** Only n1 serves until the restart, and then only n2. */
+const failingOver = (code: string) => stalling(allButN2, Infinity, code, (_, node) => node !== 'n1');
+
+const restart = [
+  [1000, 'kill', ['n1']],
+  [2000, 'start', 'all'],
+];
 
 async function runOn(system: System, config: Partial<TestConfig> = {}) {
   const out = await mkdtemp(join(tmpdir(), 'faultline-liveness-'));
@@ -53,7 +71,8 @@ async function runOn(system: System, config: Partial<TestConfig> = {}) {
     rate: 50,
     timeLimitMs: 4000,
     recoveryTimeoutMs: 10_000,
-    nemesis: [],
+    nemesis: ['kill'],
+    faultCalls: JSON.stringify(restart),
     seed: 1,
     out,
   };
@@ -97,8 +116,14 @@ it('a trial of a stalled store skips its other faults and waits, and its final r
     [atMs + 100, 'resume'],
     [atMs + 100, 'await-write'],
   ];
-  const faultCalls = JSON.stringify([...round(3000), ...round(3500)]);
-  const config = { nemesis: ['pause'], faultCalls, warmUpMs: 1000, overtimeMs: 30_000, stopOnCrash: true };
+  const faultCalls = JSON.stringify([...restart, ...round(3000), ...round(3500)]);
+  const config = {
+    nemesis: ['kill', 'pause'],
+    faultCalls,
+    warmUpMs: 1000,
+    overtimeMs: 30_000,
+    stopOnCrash: true,
+  };
   const { run } = await runOn(
     stalling(() => true),
     config,
@@ -119,7 +144,7 @@ it('a slow recovery is valid', async () => {
 it.each<[string, Partial<TestConfig>]>([
   ['--allow liveness accepts it', { allow: ['liveness'] }],
   ['in real time', { environment: { ...simEnvironment({ seed: 1 }), name: 'real' } }],
-  ['no write was attempted on n1, n3', { concurrency: 2 }],
+  ['no write was attempted on n3', { concurrency: 2 }],
 ])('the verdict is unknown: %s', async (excuse, config) => {
   const { verdict } = (await runOn(stalling(writes), config)).run;
   expect(verdict.sentence).toMatch(/^UNKNOWN: did not recover: /);
@@ -128,34 +153,34 @@ it.each<[string, Partial<TestConfig>]>([
 });
 
 it('a wrong clock extends the deadline, and excuses nothing', async () => {
-  const faultCalls = [[500, 'bump-clock', { targets: ['n1'], byMs: 20_000 }]];
-  const config = { nemesis: ['clock'], faultCalls: JSON.stringify(faultCalls) };
+  const faultCalls = [[500, 'bump-clock', { targets: ['n1'], byMs: 20_000 }], ...restart];
+  const config = { nemesis: ['clock', 'kill'], faultCalls: JSON.stringify(faultCalls) };
   expect((await runOn(stalling(writes), config)).run.verdict.sentence).toMatch(
     /^INVALID: did not recover: .* in the 30[.\d]* s/,
   );
   expect((await runOn(stalling(writes, 20_000), config)).run.verdict.conclusion).not.toBe('violation');
 });
 
-it('one node that accepts writes is enough, and the verdict names the others', async () => {
-  const { run } = await runOn(stalling((_, node) => node !== 'n2', Infinity, 'store-error'));
+it('nodes that fail every call after the faults are a violation, although another accepts writes', async () => {
+  const { run } = await runOn(stalling(allButN2, Infinity, 'store-error'));
+  expect(run.verdict.sentence).toMatch(/^INVALID: n1 did not come back: .*; n3 did not come back: /);
+});
+
+it('one node that accepts writes is enough, and the verdict names the node that it replaced', async () => {
+  const { run } = await runOn(failingOver('store-error'));
   expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
-  expect(run.verdict.excused?.[0]?.sentence.match(/n\d(?= never served again)/g)?.sort()).toEqual([
-    'n1',
-    'n3',
-  ]);
+  const excused = run.verdict.excused?.map(({ sentence }) => sentence).join();
+  expect(excused?.match(/n\d(?= never served again)/g)).toEqual(['n1']);
 });
 
 it('nodes that refuse calls as followers do are not said to have stopped serving', async () => {
-  const { run } = await runOn(stalling((_, node) => node !== 'n2'));
+  const { run } = await runOn(failingOver('refused'));
   expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
   expect(JSON.stringify(run.verdict)).not.toContain('never served again');
 });
 
 it('accepting a stall covers the calls that it kept from succeeding', async () => {
-  const { run } = await runOn(
-    stalling(() => true),
-    { nemesis: ['kill'], timeLimitMs: 8000 },
-  );
+  const { run } = await runOn(stalling(() => true));
   expect(kindsOfRun(run)).toEqual(['liveness']);
   const checklist = runChecklist({ ...run, operations: 1, interrupted: false, partial: false });
   expect(checklist).toContainEqual(expect.objectContaining({ kind: 'call', status: 'violated' }));
