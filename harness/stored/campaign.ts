@@ -1,4 +1,4 @@
-// Migrates a campaign's campaign.json from format 1 to format 2, and the lines of its trials.jsonl, which have no format. Pure.
+// Migrates a campaign's campaign.json from format 1 to format 2, and the lines of its trials.jsonl, which have no format.
 
 import { type Conclusion, itemFor } from '../../checkers/checklist.ts';
 import { oneRun } from '../../checkers/item-evidence.ts';

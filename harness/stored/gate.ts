@@ -1,4 +1,4 @@
-// Migrates a gate's gate.json from format 1 to format 2. Pure.
+// Migrates a gate's gate.json from format 1 to format 2.
 
 import { violated } from '../../checkers/checklist.ts';
 import { defined } from '../core/defined.ts';

@@ -10,7 +10,13 @@ import { RunStatus } from './run-status.ts';
 import { eraseLine } from './terminal.ts';
 
 const nemesis = ['partition', 'kill', 'pause', 'clock', 'long-delay', 'disk-read-only', 'duplicate', 'power'];
-const { summary } = planTest({ workload: 'register', environment: 'sim', nemesis, seed: 1 });
+const { summary } = planTest({
+  workload: 'register',
+  environment: 'sim',
+  nemesis,
+  seed: 1,
+  without: ['failover'],
+});
 
 function op(seconds: number, members: Omit<Op, 'index' | 'time'>): Op {
   return { index: 0, time: seconds * 1e9, ...members };

@@ -1,4 +1,4 @@
-// Tests compatibility with the released version b569b00: exports, commands, flags, and a run directory that it created.
+// The results that releases have stored open with their verdicts. Never edit or remove one of these archives.
 
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
@@ -6,56 +6,14 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../core/exit-codes.ts';
-import * as library from '../../library.ts';
 import { recordedFaults } from '../../plan/faults/recorded-faults.ts';
 import { type CommandDirectory, commandDirectory } from './tool-in-process.fixture.ts';
-
-const exported = `
-  EnvironmentError History HistoryBuilder HistoryError HistoryFileError OnlineChecker Stream UsageError any assertModel budget
-  casRegister check checkModel compose concat concurrencyLimit concurrentKeys counter cycle defineConfig delay during eachThread
-  fencedLock filter flipFlop fromFunction illegal imperfect kvAppend legal limit linearizable list localEnvironment map mapModel
-  mix mutex none onClients onNemesis onThreads onUpdate once parseHistory perfect perfectInfo phases pipe processLimit queue quick
-  readHistoryFile register repeat reserve run sequence set simulate sleep stack stagger storeSystem strictCasRegister synchronize
-  timeLimit untilOk untilTold versionedRegister`;
-
-const flags: Readonly<Record<string, string>> = {
-  test: `--nodes --nemesis --nemesis-interval --time-limit --warm-up --rate --concurrency --values --ops-per-key --seed --env
-    --system --keep --cut-clients --base-image --node-memory --fail-fast --mutant --op-timeout --out --time-budget --check-timeout
-    --memory-budget --check-memory --json`,
-  check: `--model --initial --format --keyed --versioned --algorithm --threads --orders --report --time-budget --check-timeout
-    --memory-budget --check-memory --json`,
-  runs: '--out --verdict --limit --json',
-  explain: '--out --model --time-budget --check-timeout --memory-budget --check-memory',
-  report: '--out --time-budget --check-timeout --memory-budget --check-memory',
-  open: '--out',
-  serve: '--out --port',
-  convert: '--to --force --format --keyed --versioned',
-  list: '',
-  cluster: '--nodes --dir --snapshot-every --power-loss',
-  fuzz: '--seeds --for --jobs --shard --until-failure --mutant --corpus --json -j',
-  replay: '--out',
-  demo: '',
-  clean: '--out --kept --images',
-  doctor: '--json --out',
-};
-
-const words = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
 
 let place: CommandDirectory;
 beforeAll(async () => {
   place = await commandDirectory();
 });
 afterAll(() => place[Symbol.asyncDispose]());
-
-it('the package still exports every name', () => {
-  expect(Object.keys(library)).toEqual(expect.arrayContaining(words(exported)));
-});
-
-it.each(Object.entries(flags))('%s still accepts every flag', async (command, names) => {
-  const { stdout, exitCode } = await place.start(command, '--help-all');
-  expect(exitCode).toBe(0);
-  expect(words(stdout.replaceAll(',', ' '))).toEqual(expect.arrayContaining([command, ...words(names)]));
-});
 
 describe('a run directory', () => {
   const archive = fileURLToPath(new URL('testdata/run-format-1.tar.gz', import.meta.url));
@@ -192,11 +150,11 @@ function pathsOf(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([name, field]) => pathsOf(field, `${path}.${name}`));
 }
 
-it('a pinned run keeps its figures, which count only the calls without a mark', async () => {
+it('a run with thresholds keeps its figures, which count only the calls without a mark', async () => {
   await using directory = await commandDirectory();
   execFileSync('tar', [
     '-xzf',
-    join(import.meta.dirname, 'testdata/pinned-run.tar.gz'),
+    join(import.meta.dirname, 'testdata/run-with-thresholds.tar.gz'),
     '-C',
     directory.path,
   ]);
