@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { formatOp } from '../../../checkers/history/json-lines/operation-json.ts';
+import { isDeletableKey } from '../../../checkers/objects/register/deleted-keys.ts';
 import { runInMemory } from '../../../harness/campaigns/fuzz/register/trial/run-trial.ts';
 import type { RunOptions } from '../../../harness/controller/state/run-state.ts';
 import type { TestPlan } from '../../../harness/controller/state/test-plan.ts';
@@ -70,6 +71,22 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
   ])('of the workload %s finds the mutant %s', async (workload, mutant) => {
     const { run } = await recorded(planOf({ workload, mutant, seed: 1, timeLimitMs: 6_000 }));
     expect(run.verdict.sentence).toContain(`INVALID [mutant ${mutant}]`);
+  });
+
+  it('finds the mutant stale-read with each of ten seeds', async () => {
+    const size = { nodes: 5, rate: 30, timeLimitMs: 10_000 };
+    const config = { ...size, mutant: 'stale-read', nemesis: ['partition', 'kill', 'clock'], failFast: true };
+    for (let each = 1; each <= 10; each++) {
+      const { run } = await recorded(planOf({ ...config, seed: each }));
+      expect(run.verdict.sentence).toMatch(/^INVALID \[mutant stale-read\]: stale read/);
+    }
+  });
+
+  it.each(['register', 'register-lease'])('of the system %s deletes keys, and is valid', async (system) => {
+    const { run } = await recorded(planOf({ system }));
+    expect(run.verdict.sentence).toMatch(/^VALID/);
+    const deletes = run.history.opsWhere(({ type, f }) => type === 'ok' && f === 'delete');
+    expect(new Set(deletes.map(({ key }) => isDeletableKey(key)))).toEqual(new Set([true, false]));
   });
 
   it('asks the environment to cut off clients and to keep the cluster', async () => {
