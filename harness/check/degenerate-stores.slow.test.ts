@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { History } from '../../checkers/history/history.ts';
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
-import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
+import { idleNodes, simWithIdleProcess } from '../../cluster/built-in/simulator/idle-process.fixture.ts';
 import { registerSystem } from '../../cluster/built-in/system/register-system.ts';
 import { allWorkloads } from '../../workloads/registry.ts';
 import { runTest } from '../controller/run-test.ts';
@@ -29,8 +29,7 @@ function replying(
     connect: async () => ({}),
     objects: { [object]: functions },
   });
-  const nothing = async () => {};
-  return { ...adapter, start: nothing, awaitReady: nothing, warnings: async () => [] };
+  return { ...adapter, ...idleNodes };
 }
 
 /** A correct store, whose replies `change` may replace. */
@@ -123,7 +122,7 @@ const legal = new Set(['echo: returns its request']);
 async function verdictOf(workload: string, system: System) {
   const out = await mkdtemp(join(tmpdir(), 'faultline-degenerate-'));
   onTestFinished(() => rm(out, { recursive: true, force: true }));
-  const environment = simEnvironment({ seed: 1 });
+  const environment = simWithIdleProcess(1);
   const size = {
     nodes: 1,
     concurrency: 3,

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
+import { simWithIdleProcess } from '../../cluster/built-in/simulator/idle-process.fixture.ts';
 import { verdictText } from '../../reports/model/verdict/verdict-text.ts';
 import { runTest } from '../controller/run-test.ts';
 import type { System } from '../core/system.ts';
@@ -16,7 +16,7 @@ import { planTest } from './plan-test.ts';
 async function runOn(system: System, config: Partial<TestConfig> = {}) {
   const out = await mkdtemp(join(tmpdir(), 'faultline-kv-'));
   onTestFinished(() => rm(out, { recursive: true, force: true }));
-  const environment = simEnvironment({ seed: 1 });
+  const environment = simWithIdleProcess(1);
   const size = { nodes: 3, rate: 150, timeLimitMs: 2500, finalTimeoutMs: 5000, nemesis: [], seed: 1, out };
   return (await runTest(planTest({ workload: 'kv', system, environment, ...size, ...config }))).run;
 }

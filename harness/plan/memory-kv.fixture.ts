@@ -2,6 +2,7 @@
 
 import type { StoreCall } from '../../cluster/adapter/adapter.ts';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
+import { idleNodes } from '../../cluster/built-in/simulator/idle-process.fixture.ts';
 import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
 import { type RunTime, realTime } from '../core/time/run-time.ts';
@@ -198,8 +199,10 @@ export function memoryKv(options: MemoryKvOptions = {}): System {
   const adapter = storeSystem({ name: 'memory', start: () => ['true'], connect: async () => ({}), objects });
   return {
     ...adapter,
-    start: async (node) => void (store.time = node.time ?? realTime),
-    awaitReady: async () => {},
-    warnings: async () => [],
+    ...idleNodes,
+    start(node) {
+      store.time = node.time ?? realTime;
+      return idleNodes.start(node);
+    },
   };
 }

@@ -10,7 +10,7 @@ import { History } from '../../checkers/history/history.ts';
 import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts';
 import type { StoreCall } from '../../cluster/adapter/adapter.ts';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
-import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
+import { idleNodes, simWithIdleProcess } from '../../cluster/built-in/simulator/idle-process.fixture.ts';
 import { htmlReport } from '../../reports/html/html-report.ts';
 import type { Adapter } from '../api/adapter-actions.ts';
 import { defineAdapter } from '../api/define-adapter.ts';
@@ -30,12 +30,7 @@ const nothing = async () => {};
 const actions = { act: nothing };
 
 function systemOf<State>(fields: Partial<Adapter<{ isOpen: boolean }, State>>): System {
-  return {
-    ...storeSystem({ ...base, ...fields }),
-    start: nothing,
-    awaitReady: nothing,
-    warnings: async () => [],
-  };
+  return { ...storeSystem({ ...base, ...fields }), ...idleNodes };
 }
 
 async function test(system: System, more: Partial<TestConfig> = {}) {
@@ -45,7 +40,7 @@ async function test(system: System, more: Partial<TestConfig> = {}) {
   const plan = planTest({
     workload: 'actions',
     system,
-    environment: simEnvironment({ seed: 1 }),
+    environment: simWithIdleProcess(1),
     nemesis: ['none'],
     ...size,
     ...more,

@@ -42,7 +42,7 @@ const registerNode: ProcessFactory = (args, environment) => async (context) => {
   if (server !== undefined) context.reveal(server);
 };
 
-const defaultExecutables = { 'cluster/built-in/server/main.ts': registerNode };
+export const defaultExecutables = { 'cluster/built-in/server/main.ts': registerNode };
 
 export function simEnvironment(options: SimOptions): EnvironmentProvider {
   return {

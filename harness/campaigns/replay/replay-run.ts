@@ -46,12 +46,12 @@ export async function replayRun(
   const saved = await readSavedRun(directory);
   const made = saved.versions['faultline'] ?? 'unknown';
   const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);
-  const isOfOtherVersion = made !== version();
-  if (isOfOtherVersion) {
+  const isOfOtherVersion =
+    made !== version() || saved.plan.additions.join() !== plan.summary.additions.join();
+  if (isOfOtherVersion)
     say(
-      `${directory} was recorded by version ${made}, but this is version ${version()}, so the same seed may produce a different run.`,
+      `${directory} was recorded by another build of Faultline (${made}), so the same seed may produce a different run.`,
     );
-  }
   const { run, directory: again } = await executeTest(plan, { hasUserCode: false }, saveReports);
   const differences = await differencesOf(directory, again.path, saved.partial);
   say(run.verdict.sentence);

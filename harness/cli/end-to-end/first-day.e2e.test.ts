@@ -86,7 +86,7 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     const adapter = "storeWith(({ number }) => (number === 2 ? 'follower' : 'leader'))";
     const { output } = await simulate(
       adapter,
-      '--seed 1 --time-limit 3s --rate 30 --verbose --nemesis partition:leader',
+      '--seed 1 --time-limit 3s --rate 30 --verbose --nemesis partition:leader --failover-timeout 0',
     );
     expect(output).toMatch(
       /INVALID: .*\nn1 and n3 both acknowledged writes before any fault, while n2 refused them/,

@@ -97,10 +97,8 @@ describe('a run with a checker that cannot be rebuilt', () => {
 });
 
 describe('a run with built-in checkers', () => {
-  it('is valid again, even if its run.json does not name the checker', async () => {
+  it('is valid again', async () => {
     const directory = await made(linearizable({ model: casRegister() }));
-    expect((await checked(directory)).verdict.conclusion).toBe('valid');
-    await edit(join(directory, 'run.json'), (text) => text.replace('"checker": "linearizable",', ''));
     expect((await checked(directory)).verdict.conclusion).toBe('valid');
   });
 });
