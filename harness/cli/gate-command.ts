@@ -18,6 +18,7 @@ import { campaignDirectoryOf, printedGate, readGate } from '../campaigns/gate/ga
 import { ignoredFlags, testWarnings, usesFlag } from '../campaigns/gate/gate-omissions.ts';
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
 import { whyGateNeverValid } from '../campaigns/gate/never-valid.ts';
+import { withCurrentAdditions } from '../campaigns/gate/replan-tests.ts';
 import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
 import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { additionLines, gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
@@ -74,8 +75,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     else print([...plan.tests, ...(plan.fuzz ? [plan.fuzz] : [])].map(({ command }) => command).join('\n'));
     return exitCodes.valid;
   }
-  if (resumed === undefined || args.fuzz !== undefined || args['min-trials'] !== undefined)
-    rememberStart(['plan', identityOf(gate)]);
+  if (resumed === undefined || resumed.isReplanned) rememberStart(['plan', identityOf(gate)]);
   const directory =
     resumed?.directory ?? (await createSeriesDirectory(args.out, 'gate', new Date(gate.startedAt)));
   if (isBlocked) return report(await finishGate(gate, directory), directory, args);
@@ -193,18 +193,23 @@ function externalArgv(fuzz: FuzzFlags): readonly string[] {
 
 async function earlierGate(
   args: GateArguments,
-): Promise<{ readonly gate: Gate; readonly directory: string }> {
+): Promise<{ readonly gate: Gate; readonly directory: string; readonly isReplanned: boolean }> {
   refuseReplanning(args);
   const directory = await latestSeries(args.out, 'gate');
-  const gate = await readGate(directory);
-  const commands = [...gate.cells.map(({ words }) => words), ...(gate.fuzz ? [externalArgv(gate.fuzz)] : [])];
-  await refuseForeignPlan({ directory, plan: identityOf(gate), commands, system: args.system });
+  const stored = await readGate(directory);
+  const commands = [
+    ...stored.cells.map(({ words }) => words),
+    ...(stored.fuzz ? [externalArgv(stored.fuzz)] : []),
+  ];
+  await refuseForeignPlan({ directory, plan: identityOf(stored), commands, system: args.system });
+  const gate = await withCurrentAdditions(stored);
   // A killed gate has not recorded what its campaign found.
   const found = gate.campaign ?? (await readCampaign(campaignDirectoryOf(directory)).catch(() => undefined));
   const known = found?.verdict.conclusion === 'violation' ? { ...gate, campaign: found } : gate;
   if (pendingTests(known).length === 0 && pendingCampaign(known) === undefined)
     await refuseOutdatedPass(known);
-  return { gate: withCampaignLimits(known, args), directory };
+  const resumed = withCampaignLimits(known, args);
+  return { gate: resumed, directory, isReplanned: gate !== stored || resumed !== known };
 }
 
 /** A finished gate only repeats its verdict, which says nothing about a later commit. Throws UsageError. */

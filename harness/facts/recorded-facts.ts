@@ -142,6 +142,8 @@ export interface RecordedFacts {
   readonly raftUnseen?: string;
   /** Why some of its traffic could not be read. */
   readonly raftObstacle?: Obstacle;
+  /** How many messages the nodes sent during the first failover. Absent without one, or if messages are not counted. */
+  readonly failoverMessages?: number;
   readonly brokenChecks?: readonly BrokenCheck[];
   /** Absent if the run needed no control run. */
   readonly control?: Control;

@@ -232,7 +232,6 @@ describe('the workload actions', () => {
     expect(JSON.stringify(htmlReport.render(run))).toMatch(/&lt;b&gt;.*Expected.*Actual.*&lt;i&gt;/);
     expect((await readSavedRun(run.path)).plan.checker).toEqual({
       checker: 'actions',
-      onEveryNode: true,
       steps: [
         { name: 'act', kind: 'action' },
         { name: 'a', kind: 'always' },

@@ -64,6 +64,7 @@ const planSchema = v.looseObject({
     }),
   ),
   additions: v.array(v.string()),
+  goals: v.array(v.looseObject({ kind: v.string(), name: v.string() })),
   turnedOff: v.exactOptional(v.array(v.string())),
   command: v.string(),
   mutant: v.optional(v.string()),
@@ -126,7 +127,7 @@ const runSchema = v.object({
   /** The workload's checker. */
   checker: v.string(),
   exits: listOf<RecordedExit>(),
-  recordedChecks: v.optional(v.custom<RecordedChecks>((given) => typeof given === 'object')),
+  recordedChecks: v.optional(v.custom<RecordedChecks>((given) => given instanceof Object)),
   searchedLogLines: v.exactOptional(v.number()),
   linesAfterDiskFaults: v.exactOptional(listOf<ForbiddenLine>()),
   usedNodes: v.exactOptional(v.record(v.string(), v.array(v.string()))),
@@ -164,6 +165,7 @@ const runSchema = v.object({
   laggingFollowers: v.exactOptional(listOf<LaggingFollower>()),
   uncheckedFollowers: v.exactOptional(listOf<UncheckedFollower>()),
   assertions: v.exactOptional(listOf<Assertion>()),
+  failoverMessages: v.exactOptional(v.number()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),
   /** Only for the command that made the run. Any later one checks the messages by its own rules. */
   raftFindings: v.exactOptional(v.custom<RaftFindings>((given) => typeof given === 'object')),

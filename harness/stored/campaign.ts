@@ -17,6 +17,7 @@ export function migrateCampaign(stored: unknown): unknown {
       verdict: (verdict) => ifObject(verdict, (members) => withChecklist(withReason(members))),
       findings: (findings) => eachObject(findings, (finding) => ({ faults: {}, ...finding })),
       omissions: migrateOmissions,
+      notes: withoutPinAdvice,
     },
   );
 }
@@ -24,6 +25,13 @@ export function migrateCampaign(stored: unknown): unknown {
 /** Up to 0.8.0, every omission was a warning. */
 export function migrateOmissions(omissions: unknown): unknown {
   return eachObject(omissions, (omission) => ({ level: 'warning', ...omission }));
+}
+
+/** Following that advice would no longer change anything. */
+export function withoutPinAdvice(notes: unknown): unknown {
+  return Array.isArray(notes)
+    ? notes.filter((note) => !String(note).includes('is not pinned to a version'))
+    : notes;
 }
 
 /** A plan without goals required only those of the named faults that a trial had drawn. */

@@ -6,16 +6,16 @@ it("gives a gate today's names for its thresholds, systems and mutants", () => {
   const gate = {
     format: 1,
     policy: { leastAvailability: 0.5, longestRecoveryMs: 900 },
-    cells: [
-      { name: 'a', words: ['test', 'register', '--system', 'redis-multi'], additions: ['witness-key'] },
-    ],
+    cells: [{ name: 'a', words: ['test', 'register', '--system', 'redis-multi'] }],
+    notes: ['mine is not pinned to a version; a pin would add deletes', 'no Docker'],
     fuzz: { mutant: 'half-is-enough' },
     omissions: [{ kind: 'fault', name: 'power' }],
   };
   expect(migrateGate(gate)).toEqual({
     format: 2,
     policy: { minAvailability: 0.5, maxRecoveryMs: 900 },
-    cells: [{ name: 'a', words: ['test', 'register', '--system', 'redis'], additions: [] }],
+    cells: [{ name: 'a', words: ['test', 'register', '--system', 'redis'] }],
+    notes: ['no Docker'],
     fuzz: { mutant: 'minority-quorum' },
     omissions: [{ level: 'warning', kind: 'fault', name: 'power' }],
   });

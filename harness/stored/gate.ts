@@ -2,9 +2,9 @@
 
 import { violated } from '../../checkers/checklist.ts';
 import { defined } from '../core/defined.ts';
-import { migrateCampaign, migrateOmissions } from './campaign.ts';
+import { migrateCampaign, migrateOmissions, withoutPinAdvice } from './campaign.ts';
 import { eachObject, elementsOf, ifObject, type Members, membersOf, update } from './members.ts';
-import { migrateAdditions, migrateArgv, migrateConfig } from './test-settings.ts';
+import { migrateArgv, migrateConfig } from './test-settings.ts';
 import { withReason } from './verdict-sentence.ts';
 
 export function migrateGate(stored: unknown): unknown {
@@ -21,6 +21,7 @@ export function migrateGate(stored: unknown): unknown {
       fuzz: (flags) => ifObject(flags, migrateConfig),
       campaign: migrateCampaign,
       omissions: migrateOmissions,
+      notes: withoutPinAdvice,
     },
   );
 }
@@ -31,7 +32,6 @@ function migratePolicy({ leastAvailability, longestRecoveryMs, ...policy }: Memb
 
 function migrateTest(test: Members): Members {
   return update(test, {
-    additions: migrateAdditions,
     words: (words) => (Array.isArray(words) ? migrateArgv(words) : words),
   });
 }

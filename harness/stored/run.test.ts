@@ -38,6 +38,14 @@ it.each(['whole\n⋮⋮\npart\n⋮\nend', 'whole\n⋮⋮\nend', 'whole\n⋮\nend
   },
 );
 
+it('still says that a misspelled field was not checked', () => {
+  const plan = { misspelledFields: [{ name: 'neverLoged', meant: 'neverLogged' }] };
+  expect(Object(migrated({ plan, notes: ['slow'] })).notes).toEqual([
+    'slow',
+    "the adapter's field 'neverLoged' was not checked or used in this run",
+  ]);
+});
+
 it('leaves out an exit that the system had announced', () => {
   const exits = [{ node: 'n1', plannedBecause: 'it rotates its keys' }, { node: 'n2' }];
   expect(Object(migrated({ exits })).exits).toEqual([{ node: 'n2' }]);

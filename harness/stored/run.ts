@@ -2,7 +2,7 @@
 
 import { eachObject, elementsOf, ifObject, type Members, membersOf, omit, update } from './members.ts';
 import { recordedChecksOf } from './recorded-checks.ts';
-import { migrateAdditions, migrateCommand, migrateConfig, needsFirstStartLoss } from './test-settings.ts';
+import { migrateCommand, migrateConfig, needsFirstStartLoss } from './test-settings.ts';
 import { withReason } from './verdict-sentence.ts';
 
 export function isOldRun(stored: unknown): boolean {
@@ -19,12 +19,14 @@ export function migrateRun(stored: unknown, results?: unknown): unknown {
     ...membersOf(exit),
     stage: 'operations',
   }));
+  const notes = notesOf(run);
   const completed = {
     checker,
     exits: crashes,
     interrupted: membersOf(run['verdict'])['conclusion'] === 'interrupted',
     ...omit(run, 'unexpectedExits', 'raftFindings'),
     format: 2,
+    ...(notes.length > 0 && { notes }),
     recordedChecks: recordedChecksOf(run, membersOf(results)),
   };
   return update(completed, {
@@ -50,6 +52,20 @@ function migratePlan(stored: Members): Members {
     config: (config) => ifObject(config, migrateConfig),
     command: (command) => (typeof command === 'string' ? savedCommand(command) : command),
   });
+}
+
+/** The single key of `witness-key` was too little for what the checks of `write-once-keys` expect. */
+function migrateAdditions(additions: unknown): unknown {
+  return Array.isArray(additions) ? additions.filter((name) => name !== 'witness-key') : additions;
+}
+
+/** Up to 0.10.0, an adapter could have misspelled fields, and the run then lacked their checks. */
+function notesOf(run: Members): readonly unknown[] {
+  const ignored = elementsOf(membersOf(run['plan'])['misspelledFields']).map(
+    (field) =>
+      `the adapter's field '${String(membersOf(field)['name'])}' was not checked or used in this run`,
+  );
+  return [...elementsOf(run['notes']), ...ignored];
 }
 
 /** The first runs of the library had a command without a workload, which repeats nothing. */

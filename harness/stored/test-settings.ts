@@ -36,11 +36,6 @@ export function migrateConfig(config: Members): Members {
   return Object.fromEntries(entries);
 }
 
-/** The single key of `witness-key` was too little for what the checks of `write-once-keys` expect. */
-export function migrateAdditions(additions: unknown): unknown {
-  return Array.isArray(additions) ? additions.filter((name) => name !== 'witness-key') : additions;
-}
-
 interface RecordedTest {
   readonly command: string;
   readonly faults: readonly unknown[];

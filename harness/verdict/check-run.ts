@@ -176,8 +176,10 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ]),
     ...[...groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
   );
-  const { messageCounts, control } = checks;
-  const { costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control }) } = recorded;
+  const { messageCounts, failoverMessages, control } = checks;
+  const {
+    costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, failoverMessages, control }),
+  } = recorded;
   if (costs) judgements.push(asOneCheck('costs', costs, checked));
   judgements.push(...judgeControl(run, judgements));
   const described = judgements.map((each) => withSizes(withActivity(each, checks.raftFindings), run));

@@ -143,6 +143,30 @@ describe('the results of version 0.4.0', () => {
   });
 });
 
+describe('results of format 2', () => {
+  const archive = fileURLToPath(new URL('testdata/results-format-2.tar.gz', import.meta.url));
+
+  beforeAll(() => {
+    execFileSync('tar', ['-xzf', archive, '-C', place.path]);
+  });
+
+  it('a run gets its verdict again', async () => {
+    const { stdout } = await place.start('check', 'format-2/gate/fuzz/runs/seed-0');
+    expect(stdout).toMatch(/^INVALID: lost write/);
+  });
+
+  it('a gate keeps its test and its campaign', async () => {
+    const { stdout, exitCode } = await place.start('merge', 'format-2/gate');
+    expect(stdout).toContain('1 test: 1 valid; fuzzing: 1 finding in 2 trials');
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
+  it('a saved finding can be read', async () => {
+    const { recording } = await recordedFaults(join(place.path, 'format-2/faultline-findings/lost.json'));
+    expect(recording.calls.map(({ f }) => f)).toEqual(['kill', 'start']);
+  });
+});
+
 /** All field paths below a value, with the elements of an array merged: `keys[].name`. */
 function pathsOf(value: unknown, path = ''): string[] {
   if (Array.isArray(value)) return [...new Set(value.flatMap((element) => pathsOf(element, `${path}[]`)))];

@@ -1,5 +1,6 @@
 // Notes what the system has used in a run, which its adapter and its environment have counted all along.
 
+import { addedField } from '../../../checkers/history/added-calls.ts';
 import { defined } from '../../core/defined.ts';
 import { settingFacts } from '../../verdict/notes/unused-settings.ts';
 import type { Observations } from '../state/run-state.ts';
@@ -13,6 +14,23 @@ export function observeUsage({ plan, environment }: RunningTest): Observer {
       plan.environment.simulatesController === true ? plan.system.commandWords() : undefined;
     return defined({ messageCounts: environment.messageCounts?.(), commandWords });
   });
+}
+
+/** The messages of the first failover, which count toward no threshold. */
+export function observeFailoverMessages({ environment }: RunningTest): Observer {
+  const countSent = () => environment.messageCounts?.().reduce((sum, { count }) => sum + count, 0);
+  let sentBefore: number | undefined;
+  let failoverMessages: number | undefined;
+  let isInFailover = false;
+  return {
+    observe({ process, type, f, value, ext }) {
+      if (process !== 'nemesis') return;
+      if (f === 'phase' && value === 'main') sentBefore ??= countSent();
+      if (type === 'invoke') isInFailover = ext?.[addedField] === 'failover';
+      else if (isInFailover && sentBefore !== undefined) failoverMessages = (countSent() ?? 0) - sentBefore;
+    },
+    finish: async () => ({ facts: defined({ failoverMessages }) }),
+  };
 }
 
 /** The settings that its adapter has read. */

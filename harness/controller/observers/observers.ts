@@ -6,7 +6,7 @@ import { observeExceptions } from './exceptions/observe-exceptions.ts';
 import { observeLeaders } from './leaders/observe-leaders.ts';
 import { observeLogs } from './logs/observe-logs.ts';
 import { observeData } from './observe-data.ts';
-import { observeSettings, observeUsage } from './observe-usage.ts';
+import { observeFailoverMessages, observeSettings, observeUsage } from './observe-usage.ts';
 import type { Observer } from './observer.ts';
 import { RaftObserver } from './raft/raft-observer.ts';
 import { slowingTimer } from './slowing-timer.ts';
@@ -31,6 +31,7 @@ export function createObservers(test: RunningTest): Observers {
   const all: readonly Observer[] = [
     slowing ?? {},
     observeUsage(test),
+    observeFailoverMessages(test),
     observeLeaders(test, slowing ?? test.time),
     status,
     assertions,

@@ -2,7 +2,14 @@
 
 import { expect, it } from 'vitest';
 import { join } from '../../../checkers/checker.ts';
-import { done, fail, invoke, scripted } from '../../../checkers/history/scripted-history.fixture.ts';
+import { addedField } from '../../../checkers/history/added-calls.ts';
+import {
+  done,
+  fail,
+  invoke,
+  type ScriptedOp,
+  scripted,
+} from '../../../checkers/history/scripted-history.fixture.ts';
 import type { CostLimits } from '../../api/run.ts';
 import { costsOf } from './costs.ts';
 
@@ -58,4 +65,19 @@ it('gives no latency for elements that never reached all nodes, and passes no li
   expect(summary).not.toContain('latency');
   expect(measured).not.toHaveProperty('highestMs');
   expect(costs({ highestMs: 600 }, true, details).validity).toBe('unknown');
+});
+
+it('leaves out a cas that an added delete has made fail, until the key is written again', () => {
+  const refusedCas = [
+    invoke(0, 'cas', [1, 2]),
+    { ...invoke(0, 'cas', [1, 2]), type: 'fail', error: { code: 'cas-mismatch' } },
+  ] as const;
+  const [deleting, deleted] = done(1, 'delete');
+  const added = [{ ...deleting!, ext: { [addedField]: 'deletes' } }, deleted!];
+  const failedIn = (...ops: ScriptedOp[]) =>
+    costsOf({}, scripted(...ops), { faults: [], costLimits: { failed: 1 } })?.details;
+  const write = done(0, 'write', 1);
+  expect(failedIn(...write, ...added, ...refusedCas)).toMatchObject({ failed: 0 });
+  expect(failedIn(...write, ...refusedCas, ...added)).toMatchObject({ failed: 0.5 });
+  expect(failedIn(...added, ...write, ...refusedCas)).toMatchObject({ failed: 0.5 });
 });

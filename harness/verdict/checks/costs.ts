@@ -2,6 +2,7 @@
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { type FaultBandLike, faultSpans } from '../../../checkers/faults/fault-spans.ts';
+import { firstFailoverOf } from '../../../checkers/faults/first-failover.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { quantiles } from '../../../checkers/quantiles.ts';
 import type { CostLimits } from '../../api/run.ts';
@@ -15,6 +16,7 @@ import { countedCalls } from './counted-calls.ts';
 interface Costed {
   readonly faults: readonly FaultBandLike[];
   readonly messageCounts?: readonly MessageCount[] | undefined;
+  readonly failoverMessages?: number | undefined;
   readonly costLimits?: CostLimits;
   readonly control?: Control | undefined;
 }
@@ -32,7 +34,7 @@ type Parts = Readonly<Record<string, CheckResult>>;
 
 /** Undefined unless messages were counted or a threshold was set. `parts` are the results of the run's other checks. */
 export function costsOf(parts: Parts, history: History, costed: Costed): CheckResult | undefined {
-  const { messageCounts, costLimits = {} } = costed;
+  const { messageCounts, failoverMessages = 0, costLimits = {} } = costed;
   if (messageCounts === undefined && Object.keys(costLimits).length === 0) return undefined;
   const operations = countOperations(history, costed);
   const counted = countedCalls(history, operations.invocations);
@@ -41,7 +43,7 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
   const latency = elementLatency(parts) ?? { medianMs, highestMs, to: '', unpropagated: 0 };
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
   const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
-  const messages = sent === undefined ? undefined : sent / operations.invocations.length;
+  const messages = sent === undefined ? undefined : (sent - failoverMessages) / operations.outsideFailover;
   const slow = latency.to === '' ? slowdownCosts(history, costed) : [];
   const found: readonly Cost[] = [
     ['messages per operation', messages, costLimits.messages, plain],
@@ -119,17 +121,20 @@ function elementLatency(parts: Parts): Latency | undefined {
   return undefined;
 }
 
-function countOperations(history: History, { faults }: Costed) {
+function countOperations(history: History, { faults, failoverMessages }: Costed) {
+  const failover = failoverMessages === undefined ? undefined : firstFailoverOf(history);
   const spans = faultSpans(history, faults);
   const invocations: number[] = [];
   let duringFaults = 0;
+  let outsideFailover = 0;
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
     const time = history.time(index);
     if (spans.some(({ from, to }) => time >= from && time <= to)) duringFaults++;
+    if (failover === undefined || time < failover.from || time > failover.to) outsideFailover++;
     invocations.push(index);
   }
-  return { invocations, duringFaults };
+  return { invocations, duringFaults, outsideFailover };
 }
 
 function figuresOf(

@@ -35,7 +35,7 @@ export function hasRisen(now: Share, usual: Share, oddsRatio: number = minOddsRa
 }
 
 /** The chance that `calls` calls have at most `errors` errors, if each fails at this rate. */
-export function chanceOfAtMost({ errors, calls }: Share, rate: number): number {
+function chanceOfAtMost({ errors, calls }: Share, rate: number): number {
   if (rate >= 1) return Number(errors >= calls);
   let logChance = calls * Math.log1p(-rate);
   let sum = Math.exp(logChance);

@@ -49,11 +49,11 @@ export function lossesOf(
   return losses;
 }
 
-export function silentService(last: Ended, lap: Lap, plan: JudgedPlan): LostService {
+function silentService(last: Ended, lap: Lap, plan: JudgedPlan): LostService {
   return { ...lostService(last, lap), ...(isDeclined(last, plan) && { refusal: errorKind(last) }) };
 }
 
-export function lostService(op: Ended, { isLate }: Lap): LostService {
+function lostService(op: Ended, { isLate }: Lap): LostService {
   return { node: op.node, f: op.f, ...(!isTimeout(op) && { error: errorOf(op) }), ...(isLate && { isLate }) };
 }
 

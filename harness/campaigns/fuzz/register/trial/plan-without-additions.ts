@@ -18,6 +18,6 @@ export function planWithoutAdditions(config: TestConfig): TestPlan {
     recoveryTimeoutMs: _timeoutMs,
     ...summary
   } = plan.summary;
-  const goals = (summary.goals ?? []).filter(({ kind }) => kind !== 'node');
+  const goals = summary.goals.filter(({ kind }) => kind !== 'node');
   return { ...plan, summary: { ...summary, additions: [], goals } };
 }
