@@ -163,7 +163,7 @@ describe('results of format 2', () => {
 
   it('a saved finding can be read', async () => {
     const { recording } = await recordedFaults(join(place.path, 'format-2/faultline-findings/lost.json'));
-    expect(recording.calls.map(({ f }) => f)).toEqual(['kill', 'start']);
+    expect(recording.calls.map(({ f }) => f)).toEqual(['kill', 'start', 'kill', 'start']);
   });
 });
 
