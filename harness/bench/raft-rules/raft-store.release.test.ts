@@ -56,10 +56,10 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     expect((await inProcess('check faultline-runs/latest')).stdout).toMatch(/^INVALID: two-votes/);
   });
 
-  it('only gets a warning if its raft is a helper of its own', async () => {
+  it('only gets a warning if it does not declare raft', async () => {
     await writeFile(
       join(place.path, 'own.mjs'),
-      "import store from './store.mjs';\nexport default { ...store, raft: {} };",
+      "import store from './store.mjs';\nexport default { ...store, raft: undefined };",
     );
     const { exitCode, stdout } = await simulate('vote-not-saved', `--system ./own.mjs ${rivalCandidates}`);
     expect(stdout).toMatch(/restarted, and then voted for.*`raft: true`/s);

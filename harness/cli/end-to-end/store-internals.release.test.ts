@@ -138,7 +138,7 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
     expect(run.completed).toBe(true);
     const { operations } = JSON.parse(await readFile(resolve(place.path, kept, 'results.json'), 'utf8'));
     expect(operations.ok).toBeGreaterThan(0);
-    expect(run.unexpectedExits.length).toBeGreaterThan(1);
+    expect(run.exits.length).toBeGreaterThan(1);
     expect(exitCode).toBe(exitCodes.valid);
   });
 
