@@ -19,7 +19,7 @@ const gate = 'gate register --env sim --nemesis none --time-limit 2s --nodes 3 -
 it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   timeout: 600_000,
 }, async () => {
-  const test = ['test', 'register', '--env', 'sim', '--nodes', '3', '--mutant', 'stale-read', '--seed', '3'];
+  const test = ['test', 'register', '--env', 'sim', '--nodes', '3', '--mutant', 'stale-read', '--seed', '4'];
   const found = await place.start(...test, '--nemesis', 'partition', '--time-limit', '10s', '--rate', '20');
   expect(found.exitCode).toBe(exitCodes.violation);
 
@@ -50,8 +50,8 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
 
   const file = join(place.path, 'faultline-findings', 'old-leader.json');
   const text = await readFile(file, 'utf8');
-  // Its faults count from the end of the warm-up.
-  expect(text).toContain('--warm-up 1666ms');
+  // Its faults count from the end of the warm-up, which includes the opening lap.
+  expect(text).toContain('--warm-up 4066ms');
   await writeFile(file, text.replace(' --mutant stale-read', ''));
   const passing = await place.start(...gate);
   expect(passing.stdout.replaceAll(/\s+/g, ' ')).toMatch(
