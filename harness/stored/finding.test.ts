@@ -24,6 +24,10 @@ it('a finding keeps all but the members that named its version', () => {
   });
 });
 
+it('a finding of format 2 may name a version too', () => {
+  expect(read({ format: 2, writtenFor: '0.10' })).toEqual({ ...finding, format: 2 });
+});
+
 it.each([
   ['was recorded before the first start was durable', {}, true],
   ['had a durable start', { durableStart: true }, false],

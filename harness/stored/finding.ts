@@ -8,10 +8,10 @@ function withoutVersion(stored: Members): Members {
   return omit(stored, 'writtenFor', 'hasDeletes', 'isOfRecovery', 'durableStart');
 }
 
-/** From format 1 to format 2. */
+/** From format 1 to format 2. People edit these files, so either format may name a version. */
 export function migrateFinding(stored: unknown): unknown {
   const { format, test: command, faults, durableStart } = membersOf(stored);
-  if (format !== 1) return stored;
+  if (format !== 1) return ifObject(stored, withoutVersion);
   const finding = { ...withoutVersion(membersOf(stored)), format: 2 };
   if (typeof command !== 'string') return finding;
   const losesFirstStart = needsFirstStartLoss({ command, faults: elementsOf(faults), durableStart });
