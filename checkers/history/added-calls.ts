@@ -7,6 +7,13 @@ export const addedField = 'faultline/added';
 
 export type AddedMark = 'lap' | 'failover' | 'write-once' | 'deletes' | 'final';
 
+/** The mark on the completion of a call that Faultline ended before the test's timeout. */
+export const earlyTimeoutMark = 'early-timeout';
+
+export function timedOutEarly(history: History, invocation: number): boolean {
+  return history.raw.ext.get(history.partner(invocation))?.[addedField] === earlyTimeoutMark;
+}
+
 /** Undefined for a call of the test's own, and in a history without marks. */
 export function addedMarkOf(history: History, invocation: number): AddedMark | undefined {
   return history.raw.ext.get(invocation)?.[addedField] as AddedMark | undefined;

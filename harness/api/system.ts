@@ -335,6 +335,11 @@ export interface Client {
    * @internal
    */
   readonly triedLast?: (() => string | undefined) | undefined;
+  /**
+   * Tells a client that may try several nodes how to know which of them to leave out.
+   * @internal
+   */
+  readonly avoid?: ((isAvoided: (node: NodeName) => boolean) => void) | undefined;
   close(): Promise<void>;
 }
 

@@ -6,6 +6,8 @@ import type { Node, NodeName } from '../core/environment.ts';
 import type { Stream } from '../core/random.ts';
 import { clientNodes } from '../core/roles.ts';
 import type { Client } from '../core/system.ts';
+import { adds } from '../facts/additions.ts';
+import { EarlyTimeouts } from './interpreter/early-timeouts.ts';
 import type { InterpreterOptions } from './interpreter/interpreter.ts';
 import { paddingClient } from './interpreter/padding-client.ts';
 import { RefusedCalls } from './interpreter/refused-calls.ts';
@@ -40,12 +42,15 @@ export function prepareClients(test: RunningTest, stream: Stream): Clients {
   const nodeOf = (thread: number): NodeName => findNode(thread).name;
   const isStopped = plan.stopped && stoppedCalls(plan.stopped);
   const refused = plan.avoidRefusals ? new RefusedCalls(nodeOf, workload.reads) : undefined;
+  const early = earlyTimeoutsOf(test);
   const isHermetic = plan.environment.simulatesController === true;
   return {
     interpreter: {
       threads: summary.concurrency,
       nodeOf,
-      openClient: (thread, _process, signal) => openClient(plan, findNode(thread), signal),
+      openClient: (thread, _process, signal) =>
+        openClient(plan, findNode(thread), signal, (node) => early?.avoids(thread, node) === true),
+      ...(early && { watchCall: (call) => early.watch(call) }),
       opTimeoutMs: summary.opTimeoutMs,
       isLeftOut: (planned, now) => isStopped?.(planned, now) === true || refused?.isLeftOut(planned) === true,
       findReplyMismatch: workload.findReplyMismatch,
@@ -53,8 +58,20 @@ export function prepareClients(test: RunningTest, stream: Stream): Clients {
       ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
     },
     schedule: { stream, ...(plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) }) },
-    observe: (op) => refused?.observe(op),
+    observe(op) {
+      refused?.observe(op);
+      early?.observe(op);
+    },
   };
+}
+
+function earlyTimeoutsOf({ plan: { summary, workload }, time }: RunningTest): EarlyTimeouts | undefined {
+  if (!adds(summary, 'early-timeouts')) return undefined;
+  return new EarlyTimeouts({
+    nodes: summary.nodes,
+    writes: workload.progressCalls ?? [],
+    timers: time.timers,
+  });
 }
 
 /** The nodes that serve clients get the threads in turn. */
@@ -68,12 +85,14 @@ function assignThreads({ plan, environment }: RunningTest): (thread: number) => 
   };
 }
 
-function openClient(
+async function openClient(
   { system, workload, summary }: TestPlan,
   node: Node,
   signal: AbortSignal,
+  isAvoided: (node: NodeName) => boolean,
 ): Promise<Client> {
-  const opened = system.openClient(node, signal, workload.object);
+  const client = await system.openClient(node, signal, workload.object);
+  client.avoid?.(isAvoided);
   const { largeValueBytes: bytes } = summary;
-  return bytes === undefined ? opened : opened.then((client) => paddingClient(client, bytes));
+  return bytes === undefined ? client : paddingClient(client, bytes);
 }

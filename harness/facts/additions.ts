@@ -4,6 +4,7 @@ export type AdditionName =
   | 'laps'
   | 'error-sample'
   | 'failover'
+  | 'early-timeouts'
   | 'growing-intervals'
   | 'quiet-waits'
   | 'write-once-keys'

@@ -21,6 +21,7 @@ import { raftClaimOf } from '../facts/raft-roles.ts';
 import { pairsOf, type Upgrade } from '../facts/version-pair.ts';
 import type { Workload } from '../generator/workload.ts';
 import { type FaultTargets, splitTargets } from '../nemesis/fault-targets.ts';
+import { canFailOver } from '../nemesis/leaders/may-have-leader.ts';
 import { faultBands, parseFaultNames, withStrikes } from '../nemesis/registry.ts';
 import { checkGoals } from '../verdict/check-run.ts';
 import { nodeGoal } from '../verdict/checks/recovery.ts';
@@ -97,7 +98,11 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const planned = { config, environment, system, entry, workload, faults, concurrency };
   refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
   localhostOptions(system, nodes); // Refuses ports that collide.
-  const test = { ...planned, canIsolateLeader: canIsolateLeader({ system, faults, nodes }, wanted.targets) };
+  const test = {
+    ...planned,
+    canIsolateLeader: canIsolateLeader({ system, faults, nodes }, wanted.targets),
+    hasQuorum: rolesOf(system, nodes).some(canFailOver),
+  };
   const added = planAdditions(test);
   const recovery = recoveryOf(test);
   const spec = requiredChecker(checkerSpecOf(workload), config);

@@ -72,6 +72,13 @@ describe('a client that follows the leader', () => {
     expect(client.triedLast?.()).toBe('n3');
   });
 
+  it('does not follow a refusal to a node that it must avoid, but still begins at its own', async () => {
+    const { client, asked } = await cluster([409, 200, 200], 2);
+    client.avoid?.((node) => node !== 'n3');
+    expect(await client.invoke(write, neverAborted())).toEqual({ type: 'ok', node: 'n3' });
+    expect(asked).toEqual(['n1', 'n3']);
+  });
+
   it('without a name asks the others in turn, and then starts with the one that answered', async () => {
     const { client, asked } = await cluster([409, 409, 200]);
     expect(await client.invoke(write, neverAborted())).toMatchObject({ type: 'ok', node: 'n3' });

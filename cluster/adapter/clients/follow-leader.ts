@@ -38,6 +38,7 @@ export function followingClient(
   const clients = new Map<StoreNode, Client>();
   let lastLeader: StoreNode | undefined;
   let triedLast: string | undefined;
+  let isAvoided: (node: string) => boolean = () => false;
   const refusals = new RefusalStreaks();
   let closedStartupMs = 0;
   /** Finding a node rebuilds the addresses of all nodes. */
@@ -82,7 +83,9 @@ export function followingClient(
       if (!isElsewhere || signal.aborted) return { node: at.name, ...outcome };
       reasons.set(at, outcome.error.message ?? outcome.error.code);
       const named = leader === undefined ? undefined : nodeAt(leader);
-      const next = [named, lastLeader, ...nodes].find((node) => node !== undefined && !reasons.has(node));
+      const next = [named, lastLeader, ...nodes].find(
+        (node) => node !== undefined && !reasons.has(node) && !isAvoided(node.name),
+      );
       if (next === undefined) return { node: at.name, ...outcome, ...refusalsOf(reasons) };
       at = next;
     }
@@ -92,6 +95,9 @@ export function followingClient(
     startupMs: () =>
       [...clients.values()].reduce((sum, client) => sum + (client.startupMs?.() ?? 0), closedStartupMs),
     triedLast: () => triedLast,
+    avoid(predicate) {
+      isAvoided = predicate;
+    },
     invoke: (call, signal) => withHttpStatus(() => invoke(call, signal)),
     async close() {
       await Promise.all([...clients.values()].map((client) => client.close()));

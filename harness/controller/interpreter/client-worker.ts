@@ -12,7 +12,7 @@ export type CallEnd =
   | { readonly kind: 'returned'; readonly outcome: unknown }
   | { readonly kind: 'threw'; readonly error: unknown }
   /** `node` is the one that the client tried last, if it tells. */
-  | { readonly kind: 'timeout'; readonly node?: string | undefined };
+  | { readonly kind: 'timeout'; readonly node?: string | undefined; readonly isEarly?: boolean };
 
 interface ClientWorkerOptions {
   readonly timers: Timers;
@@ -28,7 +28,9 @@ export type ClientWorker = ReturnType<typeof clientWorker>;
 export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }: ClientWorkerOptions) {
   let current: Client | undefined;
   let opening: TimedCall | undefined;
+  let sending: TimedCall | undefined;
   let isStopping = false;
+  let isTimedOutEarly = false;
   /** Reused for all calls until it is aborted. */
   let abort = new AbortController();
 
@@ -42,7 +44,8 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
     if (abort.signal.aborted) abort = new AbortController();
     const { startupMs } = client;
     const earlierMs = startupMs?.() ?? 0;
-    attempt<unknown>({
+    isTimedOutEarly = false;
+    sending = attempt<unknown>({
       abort,
       timers,
       timeoutMs: opTimeoutMs,
@@ -50,7 +53,8 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
       act: (signal) => client.invoke(call, signal),
       ended: (end) => {
         if (client.isSpent === true) discardClient();
-        if (end.kind === 'timeout') return ended({ ...end, node: client.triedLast?.() });
+        if (end.kind === 'timeout')
+          return ended({ ...end, node: client.triedLast?.(), isEarly: isTimedOutEarly });
         ended(end.kind === 'done' ? { kind: 'returned', outcome: end.value } : end);
       },
       late: lateReply,
@@ -63,6 +67,11 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
     giveUpOpening(): void {
       isStopping = true;
       opening?.giveUp();
+    },
+    /** Ends the call that has been sent, if there is one, before its timeout. */
+    timeOutEarly(): void {
+      isTimedOutEarly = true;
+      sending?.giveUp();
     },
     /** `ended` is called once, after this has returned. */
     invoke(process: number, call: Call, ended: (end: CallEnd) => void): void {

@@ -3,6 +3,7 @@
 
 import { testBugCode } from '../../../checkers/actions/steps.ts';
 import { errorMessage } from '../../../checkers/error-message.ts';
+import { addedField, earlyTimeoutMark } from '../../../checkers/history/added-calls.ts';
 import {
   type Call,
   httpStatusField,
@@ -53,7 +54,8 @@ export function completionOf(call: Call, end: CallEnd, rules: ReplyRules = {}): 
   const error =
     end.kind === 'timeout' ? { code: 'timeout' } : { code: 'exception', message: messageOf(end.error) };
   const triedLast = end.kind === 'timeout' && end.node !== undefined && { node: end.node };
-  return { completion: { ...unknown(call, error), ...triedLast }, clientIsSpent: true };
+  const mark = end.kind === 'timeout' && end.isEarly === true && { ext: { [addedField]: earlyTimeoutMark } };
+  return { completion: { ...unknown(call, error), ...triedLast, ...mark }, clientIsSpent: true };
 }
 
 function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given: unknown): RecordedCall {

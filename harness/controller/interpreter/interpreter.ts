@@ -30,6 +30,7 @@ import {
   faultCutShort,
   type ReplyRules,
 } from './completion.ts';
+import type { OpenCall } from './early-timeouts.ts';
 
 export interface InterpreterOptions extends ReplyRules {
   readonly generator: OpGenerator;
@@ -52,6 +53,8 @@ export interface InterpreterOptions extends ReplyRules {
   readonly stream?: Stream;
   /** A call for which this is true is neither made nor recorded. The generator sees it fail at once. */
   readonly isLeftOut?: (planned: Planned, now: number) => boolean;
+  /** Gets each call of a client once it is recorded, and may end it before its timeout. */
+  readonly watchCall?: (call: OpenCall) => void;
   /** Each thread draws from its own fork of `stream`. */
   readonly hasThreadStreams?: boolean;
   /** Gets a function that passes news to the generator, as an event of the nemesis that is not recorded. */
@@ -232,8 +235,14 @@ class Interpretation {
     const invocation = this.#record(invoked);
     this.#open.set(thread, invocation);
     if (thread === 'nemesis') this.#injectFault(call);
-    else this.#workers[thread]?.invoke(Number(process), call, (end) => this.#callEnded(thread, call, end));
+    else this.#send(thread, call, invocation);
     this.#update(invocation);
+  }
+
+  #send(thread: number, call: Call, invocation: Op): void {
+    const worker = this.#workers[thread] as ClientWorker;
+    worker.invoke(Number(invocation.process), call, (end) => this.#callEnded(thread, call, end));
+    this.#options.watchCall?.({ thread, invocation, giveUp: () => worker.timeOutEarly() });
   }
 
   #leaveOut({ thread, call, added }: MarkedCall, time: number): void {

@@ -39,6 +39,7 @@ export function withOwnKeys(client: Client, keys: OwnKeys): Client {
     },
     startupMs: client.startupMs,
     triedLast: client.triedLast,
+    avoid: client.avoid,
     close: () => client.close(),
   };
 }

@@ -10,6 +10,8 @@ export interface Test extends Pick<TestPlan, 'system' | 'environment' | 'workloa
   readonly config: ResolvedConfig;
   /** A partition may cut off a leader, and another node could take over. */
   readonly canIsolateLeader: boolean;
+  /** One of its roles has enough nodes to replace a leader. */
+  readonly hasQuorum: boolean;
 }
 
 export interface Addition {
@@ -20,6 +22,8 @@ export interface Addition {
   readonly partOf?: AdditionName;
   readonly needs: (test: Test) => boolean;
 }
+
+const silencingFaults = ['partition', 'pause', 'freeze'];
 
 const isSimulatedStore = ({ environment }: Test): boolean => environment.simulatesController === true;
 const canDelete = ({ system, workload }: Test): boolean =>
@@ -41,6 +45,15 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
   failover: {
     about: 'a partition that isolates the leader until another node takes over, before the random faults',
     needs: (test) => hasRandomFaults(test) && test.canIsolateLeader && expectsFailover(test),
+  },
+  'early-timeouts': {
+    about:
+      'shorter timeouts for a few stuck calls, so that both sides of a partition or pause get reads and writes',
+    needs: (test) =>
+      test.hasQuorum &&
+      test.faults.some((fault) => silencingFaults.includes(fault)) &&
+      test.workload.progressCalls !== undefined &&
+      test.config.workload !== actions,
   },
   'growing-intervals': {
     about: 'faults that begin half a second apart, and slow down as a simulated run gets longer',

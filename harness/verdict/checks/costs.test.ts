@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { join } from '../../../checkers/checker.ts';
-import { addedField } from '../../../checkers/history/added-calls.ts';
+import { addedField, earlyTimeoutMark } from '../../../checkers/history/added-calls.ts';
 import {
   done,
   fail,
@@ -52,6 +52,12 @@ it('measures how long an element took to reach all nodes, if known', () => {
   expect(costs({ highestMs: 600 }, true, { untilVisibleMs }).summary).toContain(
     '700 ms, above the limit of 600 ms',
   );
+});
+
+it('leaves out a call that timed out early', () => {
+  const timeout = { ...fail(1, 'read'), ext: { [addedField]: earlyTimeoutMark } };
+  const ops = scripted(...done(0, 'add', 1), invoke(1, 'read'), timeout);
+  expect(costsOf({}, ops, { faults: [], costLimits: { failed: 0 } })?.validity).toBe('valid');
 });
 
 it('does not pass a limit that was not measured', () => {

@@ -1,12 +1,15 @@
 // A threshold counts only the test's own calls.
 
-import { addedMarkOf } from '../../../checkers/history/added-calls.ts';
+import { addedMarkOf, timedOutEarly } from '../../../checkers/history/added-calls.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { isAnswer } from '../laps/call-errors.ts';
 
 export function countedCalls(history: History, invocations: readonly number[]): readonly number[] {
   const refused = refusedAfterDeletes(history);
-  return invocations.filter((index) => addedMarkOf(history, index) === undefined && !refused.has(index));
+  return invocations.filter(
+    (index) =>
+      addedMarkOf(history, index) === undefined && !timedOutEarly(history, index) && !refused.has(index),
+  );
 }
 
 /** The `cas` calls that were refused while an added delete may have been the last change of their key. */

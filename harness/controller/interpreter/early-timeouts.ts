@@ -1,0 +1,129 @@
+// Keeps a reader and a writer going on each side of a fault that cuts off or pauses a minority. Clients that follow the leader, and
+// nodes that forward to it, would otherwise all wait for the old leader, and its successor would get no write before the heal.
+
+import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
+import type { Op, Process } from '../../../checkers/history/operation.ts';
+import { isRead } from '../../../checkers/history/reads.ts';
+import type { NodeName } from '../../core/environment.ts';
+import type { Cancel, Timers } from '../../core/time/run-time.ts';
+import { cutOffBy } from '../../nemesis/await-write.ts';
+
+/** Shorter than most elections. It doubles with each early timeout, so that a store which is only slow gets its calls through. */
+const firstWaitMs = 250;
+/** Other calls, such as a poll or a dequeue, may wait on purpose. */
+const promptReads = ['read', 'get'];
+
+export interface EarlyTimeoutOptions {
+  readonly nodes: readonly NodeName[];
+  /** The workload's functions that change the store. */
+  readonly writes: readonly string[];
+  readonly timers: Pick<Timers, 'after'>;
+}
+
+export interface OpenCall {
+  readonly thread: number;
+  readonly invocation: Op;
+  /** Ends the call as a timeout, unless its client is still connecting. */
+  readonly giveUp: () => void;
+}
+
+/** The reads or the writes of the clients on one side. */
+interface Lane {
+  waitMs: number;
+  newest?: { readonly call: OpenCall; readonly cancel: Cancel } | undefined;
+}
+
+export class EarlyTimeouts {
+  readonly #options: EarlyTimeoutOptions;
+  /** Oldest first. */
+  readonly #open = new Map<Process, OpenCall>();
+  readonly #paused = new Set<NodeName>();
+  #cutOff: readonly NodeName[] = [];
+  /** The nodes that are cut off or paused. Empty unless they are a minority. */
+  #absent: readonly NodeName[] = [];
+  readonly #lanes = new Map<string, Lane>();
+  readonly #freedThreads = new Set<number>();
+  /** The oldest write that the fault interrupted. It may have been replicated, so its late answer is worth the whole timeout. */
+  #spared: OpenCall | undefined;
+
+  constructor(options: EarlyTimeoutOptions) {
+    this.#options = options;
+  }
+
+  /** Must receive every call of a client. */
+  watch(call: OpenCall): void {
+    if (this.#kindOf(call) === undefined) return;
+    this.#open.set(call.invocation.process, call);
+    this.#startWait(call);
+  }
+
+  /** Must receive every event of the history. */
+  observe(op: Op): void {
+    if (op.type === 'invoke') return;
+    if (op.process === 'nemesis') return this.#observeFault(op);
+    const call = this.#open.get(op.process);
+    this.#open.delete(op.process);
+    for (const lane of this.#lanes.values()) if (lane.newest?.call === call) endWait(lane);
+  }
+
+  /** Whether the thread's client should leave this node out of its retries, since it would only get stuck again. */
+  avoids(thread: number, node: NodeName): boolean {
+    return this.#freedThreads.has(thread) && this.#absent.includes(node);
+  }
+
+  #observeFault(op: Op): void {
+    const { status, evidence = {} } = parseFaultRecord(op.value) ?? {};
+    if (op.f === 'stop-partition') this.#cutOff = [];
+    if (op.f === 'start-partition' && status === 'applied') this.#cutOff = cutOffBy(op, this.#options.nodes);
+    for (const [node, { was, now = was }] of Object.entries(evidence.nodes ?? {})) {
+      if (now === 'paused') this.#paused.add(node);
+      else if (now !== undefined) this.#paused.delete(node);
+    }
+    const { nodes } = this.#options;
+    const absent = nodes.filter((node) => this.#cutOff.includes(node) || this.#paused.has(node));
+    const minority = 2 * absent.length < nodes.length ? absent : [];
+    if (minority.join() !== this.#absent.join()) this.#changeSides(minority);
+  }
+
+  #changeSides(absent: readonly NodeName[]): void {
+    for (const lane of this.#lanes.values()) endWait(lane);
+    this.#lanes.clear();
+    this.#freedThreads.clear();
+    this.#absent = absent;
+    const open = [...this.#open.values()];
+    this.#spared = open.find((call) => this.#kindOf(call) === 'write');
+    for (const call of open) this.#startWait(call);
+  }
+
+  /** Only the newest call of a lane can time out early: if another has begun since, the lane is not stuck. */
+  #startWait(call: OpenCall): void {
+    if (this.#absent.length === 0 || call === this.#spared) return;
+    const lane = this.#laneOf(call);
+    endWait(lane);
+    const cancel = this.#options.timers.after(lane.waitMs, () => {
+      lane.waitMs *= 2;
+      this.#freedThreads.add(call.thread);
+      call.giveUp();
+      if (this.#open.has(call.invocation.process)) this.#startWait(call);
+    });
+    lane.newest = { call, cancel };
+  }
+
+  #laneOf(call: OpenCall): Lane {
+    const side = this.#absent.includes(call.invocation.node ?? '') ? 'minority' : 'majority';
+    const name = `${side} ${this.#kindOf(call)}`;
+    const lane = this.#lanes.get(name) ?? { waitMs: firstWaitMs };
+    this.#lanes.set(name, lane);
+    return lane;
+  }
+
+  #kindOf({ invocation }: OpenCall): 'read' | 'write' | undefined {
+    if (isRead(invocation, promptReads)) return 'read';
+    return invocation.f === 'delete' || this.#options.writes.includes(invocation.f) ? 'write' : undefined;
+  }
+}
+
+function endWait(lane: Lane): void {
+  lane.newest?.cancel();
+  lane.newest = undefined;
+}
