@@ -7,6 +7,11 @@ import { faultCalls, phases } from './fault-spans.ts';
 /** The time after its heal in which an election or a reconnection still counts as its effect. */
 export const failoverGraceNanos = 5e9;
 
+/** Whether a failover may end with this call. */
+export function healsFailover(f: string): boolean {
+  return f === 'stop-partition' || f === 'reset-clock';
+}
+
 /** Nanoseconds, from the start of the main phase to the failover's last heal. Undefined if the history marks none. */
 export function firstFailoverOf(
   history: History,
@@ -14,6 +19,6 @@ export function firstFailoverOf(
   const main = phases(history).find(({ name }) => name === 'main');
   const last = faultCalls(history).findLast(({ index }) => addedMarkOf(history, index) === 'failover');
   if (main === undefined || last === undefined) return undefined;
-  const healIndex = last.f === 'stop-partition' ? last.completion : undefined;
+  const healIndex = healsFailover(last.f) ? last.completion : undefined;
   return { from: main.time, to: history.time(healIndex ?? history.length - 1) };
 }

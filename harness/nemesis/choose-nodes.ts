@@ -53,7 +53,8 @@ export async function chooseNodes(
   if (spec === 'minority' && context.targets !== undefined) return runningMinority(context, random);
   if (spec === 'last-writer') return chooseTargets(spec, nodes, lastWriters(context), random, isEligible);
   if (spec === rareCodeTarget) return awaitRareCode(context, nodes, random, isEligible);
-  if (spec !== 'primaries' && spec !== 'follower') return chooseTargets(spec, nodes, [], random, isEligible);
+  if (spec !== 'primaries' && spec !== 'follower' && spec !== 'followers')
+    return chooseTargets(spec, nodes, [], random, isEligible);
   const leaders = await leaderTargets(context, signal);
   return { ...leaders, ...chooseTargets(spec, nodes, leaders.nodes, random, isEligible) };
 }

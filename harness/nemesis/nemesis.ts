@@ -5,7 +5,7 @@ import { type FaultRecord } from '../../checkers/faults/fault-record.ts';
 import type { FaultBandLike } from '../../checkers/faults/fault-spans.ts';
 import type { Call } from '../../checkers/history/operation.ts';
 import type { FaultTraits } from '../facts/fault-traits.ts';
-import type { OpGenerator } from '../generator/generator.ts';
+import type { OpGenerator, Wrapper } from '../generator/generator.ts';
 import type { FaultEvidence } from './fault-evidence.ts';
 
 export interface FaultOutcome extends FaultRecord {
@@ -47,6 +47,8 @@ export interface Fault extends FaultDescription {
   readonly finish?: OpGenerator;
   /** Begins the main phase: isolates the leader until another node has taken over. */
   readonly failover?: ((timeoutMs: number) => OpGenerator) | undefined;
+  /** Adds calls of this fault to the other faults' calls, at the moments when it does the most harm. */
+  readonly accompany?: ((during: 'failover' | 'random faults') => Wrapper) | undefined;
   /** Replaces the generators of these faults. The main phase lasts until the schedule ends, which may be after `lengthMs`. */
   readonly takeover?: {
     readonly faults: readonly string[];

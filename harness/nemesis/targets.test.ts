@@ -35,6 +35,13 @@ describe('targets', () => {
     expect(chooseTargets('follower', names(1), ['n1'], random(1))).toEqual({ nodes: ['n1'] });
   });
 
+  it('followers are all nodes that do not claim leadership, or all but one if none does', () => {
+    expect(chooseTargets('followers', names(3), ['n2'], random(1))).toEqual({ nodes: ['n1', 'n3'] });
+    const unknown = chooseTargets('followers', names(5), [], random(1));
+    expect(unknown.nodes).toHaveLength(4);
+    expect(unknown.note).toBe('no leader is known, so one node was left out');
+  });
+
   it('named nodes keep the order of the cluster, and unknown names are noted', () => {
     expect(chooseTargets(['n3', 'n1'], names(3), [], random(1))).toEqual({ nodes: ['n1', 'n3'] });
     expect(chooseTargets(['n3', 'n9'], names(3), [], random(1))).toEqual({

@@ -9,7 +9,7 @@ import { rareCodeTarget } from '../core/rare-code.ts';
 export const targetWords = ['one', 'minority', 'majority', 'minority-third', 'primaries', 'all'] as const;
 
 /** These targets are used only on request. */
-export const namedOnly = ['follower', 'last-writer', rareCodeTarget] as const;
+export const namedOnly = ['follower', 'followers', 'last-writer', rareCodeTarget] as const;
 
 type TargetWord = (typeof targetWords | typeof namedOnly)[number];
 
@@ -87,6 +87,12 @@ export function chooseTargets(
     case 'follower': {
       const followers = nodes.filter((node) => !primaries.includes(node));
       return { nodes: shuffled(followers.length === 0 ? nodes : followers).slice(0, 1) };
+    }
+    case 'followers': {
+      if (primaries.length > 0) return { nodes: nodes.filter((node) => !primaries.includes(node)) };
+      // The leader may be a node that cannot answer.
+      const others = shuffled(nodes).slice(0, Math.max(1, nodes.length - 1));
+      return { ...inOrder(nodes, others), note: 'no leader is known, so one node was left out' };
     }
     case 'all':
       return { nodes };

@@ -1,6 +1,7 @@
 // The state of a run in one line: its phase, the active faults, and as many operation counts as fit. Pure.
 
 import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
+import { healsFailover } from '../../checkers/faults/first-failover.ts';
 import { awaitRecoveryCall, doubtReason } from '../../checkers/faults/liveness.ts';
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import { addedField } from '../../checkers/history/added-calls.ts';
@@ -80,7 +81,7 @@ export class RunStatus {
   #followFailover({ type, f, ext }: Op): void {
     if (type === 'invoke') this.#isFailingOver = ext?.[addedField] === 'failover';
     if (!this.#isFailingOver) return;
-    const remainingSeconds = f === 'stop-partition' ? 0 : this.#failoverTimeoutSeconds;
+    const remainingSeconds = healsFailover(f) ? 0 : this.#failoverTimeoutSeconds;
     this.#failoverSeconds = Math.round(this.counts.seconds - this.#phaseStartSeconds + remainingSeconds);
   }
 

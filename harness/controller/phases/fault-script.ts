@@ -28,7 +28,9 @@ export function begin(phase: Phase | typeof finalTimeoutMark | typeof recheckMar
 /** It comes on top of the time limit. */
 export function firstFailover({ faults, failoverTimeoutMs = 0 }: ScheduleOptions): OpGenerator {
   const failover = faults.find((fault) => fault.failover)?.failover;
-  return failover && failoverTimeoutMs > 0 ? pipe(failover(failoverTimeoutMs), markedAs('failover')) : none;
+  if (failover === undefined || failoverTimeoutMs === 0) return none;
+  const companions = faults.flatMap((fault) => fault.accompany?.('failover') ?? []);
+  return pipe(failover(failoverTimeoutMs), ...companions, markedAs('failover'));
 }
 
 export function injectFaults(test: ScheduleOptions): OpGenerator {
@@ -46,7 +48,8 @@ function findTakeover({ faults }: ScheduleOptions): Fault['takeover'] {
 }
 
 function randomFaults({ faults, outages }: ScheduleOptions): OpGenerator {
-  return outages ? outageSchedule(faults, outages) : any(...faults.map((fault) => fault.generator));
+  const own = outages ? outageSchedule(faults, outages) : any(...faults.map((fault) => fault.generator));
+  return pipe(own, ...faults.flatMap((fault) => fault.accompany?.('random faults') ?? []));
 }
 
 export function healing({ faults }: ScheduleOptions): readonly OpGenerator[] {

@@ -1,6 +1,6 @@
 // Marks the calls that clients make during the first failover, and until the store has got over it.
 
-import { failoverGraceNanos } from '../../../checkers/faults/first-failover.ts';
+import { failoverGraceNanos, healsFailover } from '../../../checkers/faults/first-failover.ts';
 import { addedField } from '../../../checkers/history/added-calls.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { type Context, type Thread, type Wrapper, wrapper } from '../../generator/generator.ts';
@@ -37,8 +37,7 @@ function disturbanceAfter(
     if (until === Infinity || type !== 'ok' || unserved.length === 0) return state;
     return { until, unserved: unserved.filter((thread) => thread !== context.threadOf(process)) };
   }
-  if (type !== 'invoke')
-    return f === 'stop-partition' ? { until: time + failoverGraceNanos, unserved } : state;
+  if (type !== 'invoke') return healsFailover(f) ? { until: time + failoverGraceNanos, unserved } : state;
   if (ext?.[addedField] !== 'failover') return undisturbed;
   return { until: Infinity, unserved: context.threads.filter((thread) => thread !== 'nemesis') };
 }

@@ -2,9 +2,13 @@
 // common. Pure.
 
 import * as v from 'valibot';
+import type { Evidence, NodeEvidence } from '../../../checkers/faults/fault-record.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { groupBy } from '../../core/group-by.ts';
 import type { Random } from '../../core/random.ts';
 import { targetSchema } from '../targets.ts';
+
+export const maxJumpMs = 288_000;
 
 /** A value between two bounds, with each power of ten equally likely; `point` is in [0, 1). */
 function exponential(min: number, max: number, point: number): number {
@@ -14,7 +18,7 @@ function exponential(min: number, max: number, point: number): number {
 /** Draws a jump forward or backward, in whole milliseconds. */
 export function drawBump(random: Random): number {
   const sign = random.next() < 0.5 ? -1 : 1;
-  return sign * Math.round(exponential(11, 288_000, random.next()));
+  return sign * Math.round(exponential(11, maxJumpMs, random.next()));
 }
 
 /**
@@ -64,4 +68,30 @@ export function parseClockCall(value: Json | undefined): ClockCall | undefined {
   if (bare.success) return { targets: bare.output };
   const whole = v.safeParse(call, value);
   return whole.success ? whole.output : undefined;
+}
+
+/** The values of the calls that repeat an injection exactly, one for each amount that it used. Empty for any other fault. */
+export function appliedAmounts({ targets = [], nodes = {} }: Evidence): readonly Json[] {
+  const skewed = targets.flatMap((node) => {
+    const amount = amountOf(nodes[node] ?? {});
+    return amount === undefined ? [] : { node, amount };
+  });
+  const groups = groupBy(skewed, ({ amount }) => JSON.stringify(amount));
+  return [...groups.values()].map((group) => ({
+    targets: group.map(({ node }) => node),
+    ...group[0]?.amount,
+  }));
+}
+
+function amountOf({
+  byMs,
+  rate,
+  deltaMs,
+  periodMs,
+  durationMs,
+}: NodeEvidence): Readonly<Record<string, Json>> | undefined {
+  if (byMs !== undefined) return { byMs };
+  if (rate !== undefined) return { rate };
+  if (deltaMs === undefined || periodMs === undefined || durationMs === undefined) return undefined;
+  return { strobe: { deltaMs, periodMs, durationMs } };
 }

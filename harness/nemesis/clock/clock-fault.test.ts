@@ -46,6 +46,19 @@ describe('the clock fault', () => {
     });
   });
 
+  it('sets the clock of a paused leader, which cannot say that it leads', async () => {
+    const cluster = new FakeCluster(3);
+    const context = cluster.context();
+    await makeFault('pause', context).nemesis.invoke({ f: 'pause', value: ['n1'] }, never);
+    const { nemesis } = wallClock.make(context);
+    await nemesis.invoke(back('primaries'), never);
+    await nemesis.invoke({ f: 'bump-clock', value: { targets: 'followers', byMs: 5_000 } }, never);
+    expect(cluster.nodes.map(({ clock }) => clock.aheadMs)).toEqual([-30_000, 5_000, 5_000]);
+    expect(await nemesis.invoke({ f: 'rate-clock', value: ['n1'] }, never)).toMatchObject({
+      status: 'skipped',
+    });
+  });
+
   it.each([
     ['rate-clock', 'all'],
     ['strobe-clock', 'all'],

@@ -6,7 +6,7 @@ import type { Node, NodeName } from '../../core/environment.ts';
 import type { Random, Stream } from '../../core/random.ts';
 import { elapsedMs, nanosPerMs } from '../../core/time/clock.ts';
 import { chooseNodes } from '../choose-nodes.ts';
-import { callKey, type FaultContext, type FaultType, recordIntent } from '../fault-context.ts';
+import { callKey, type FaultContext, type FaultType, nodeNames, recordIntent } from '../fault-context.ts';
 import { type Injection, scheduled } from '../fault-schedule.ts';
 import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { type Details, failed, joinOutcomes, joinReasons, type NodeOutcome } from '../outcomes.ts';
@@ -94,6 +94,7 @@ class NodeClocks {
       call.targets,
       draws.source(),
       signal,
+      this.#preferredNodes(f, call),
     );
     const refused = f === this.#heal ? undefined : await recordIntent(this.#context, { f, targets });
     if (refused !== undefined) return refused;
@@ -121,6 +122,15 @@ class NodeClocks {
     };
   }
 
+  /** A paused leader cannot say that it leads, so if no other node does, a jump for the leader goes to a paused one. */
+  #preferredNodes(f: string, { targets }: ClockCall): (node: NodeName) => boolean {
+    const { nodeStates, environment } = this.#context;
+    const isPaused = (node: NodeName): boolean => nodeStates.state(node) === 'paused';
+    const wantsPaused =
+      f === 'bump-clock' && targets === 'primaries' && nodeNames(environment).some(isPaused);
+    return wantsPaused ? isPaused : (node) => nodeStates.state(node) === 'running';
+  }
+
   async #actOn(
     node: Node,
     f: string,
@@ -131,8 +141,10 @@ class NodeClocks {
     try {
       const state = await node.state();
       this.#context.nodeStates.observe(node.name, state);
-      const notRunning = state === 'running' ? undefined : `it is ${state}`;
-      const obstacle = f === this.#heal ? this.#context.nodeStates.outOfReach(node.name) : notRunning;
+      // A paused process would miss a strobe or a wrong rate, but sees a jump once it resumes.
+      const wouldNotice = state === 'running' || (state === 'paused' && f === 'bump-clock');
+      if (!wouldNotice && f !== this.#heal) return { status: 'skipped', reason: `it is ${state}` };
+      const obstacle = this.#context.nodeStates.outOfReach(node.name);
       if (obstacle !== undefined) return { status: 'skipped', reason: obstacle };
       if (signal.aborted) return { status: 'skipped', reason: 'interrupted' };
       if (f === this.#heal) return await this.#reset(node, signal);

@@ -1,15 +1,15 @@
-// Clock faults. Most violations are found by slowing the leader's clock or setting it back, so that
-// it trusts an expired lease.
+// The faults `clock` and `monotonic`.
 
 import { anySystem } from '../../facts/fault-traits.ts';
-import type { FaultType } from '../fault-context.ts';
+import { type FaultType, nodeNames } from '../fault-context.ts';
 import { injectionsOn } from '../fault-schedule.ts';
+import { leaseJumpMs, withAimedSkew } from './aimed-skew.ts';
 import { clockFault } from './clock-fault.ts';
 
 const weights = { primaries: 2, one: 1, minority: 1, majority: 1, all: 1 };
 
 /** Wall clocks jump, strobe and run at a wrong rate, as in Jepsen. */
-export const wallClock: FaultType = clockFault(
+const randomSkew = clockFault(
   {
     name: 'clock',
     about: 'makes the wall clocks of some nodes jump, strobe or drift, then resets them',
@@ -30,12 +30,24 @@ export const wallClock: FaultType = clockFault(
     },
   },
   [
-    { call: { f: 'bump-clock', value: { targets: 'primaries', byMs: -30_000 } }, weight: 2 },
+    { call: { f: 'bump-clock', value: { targets: 'primaries', byMs: -leaseJumpMs } }, weight: 2 },
     ...injectionsOn('bump-clock', weights),
     ...injectionsOn('strobe-clock', weights),
     ...injectionsOn('rate-clock', weights),
   ],
 );
+
+/** Also accompanies partitions and pauses of the leader, unless the user has aimed it at other nodes. */
+export const wallClock: FaultType = {
+  ...randomSkew,
+  make(context) {
+    const { targets, environment } = context;
+    const fault = randomSkew.make(context);
+    if (targets?.includes('primaries') === false) return fault;
+    const aim = { nodes: nodeNames(environment), sparesFollowers: targets?.includes('followers') === false };
+    return { ...fault, accompany: (during) => withAimedSkew({ ...aim, during }) };
+  },
+};
 
 /**
  * Changes the rate of the monotonic clock, which processes use for timeouts and leases, along with the wall clock. Neither

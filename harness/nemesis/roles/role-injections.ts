@@ -8,7 +8,14 @@ import type { Injection } from '../fault-schedule.ts';
 import { mayHaveLeader } from '../leaders/may-have-leader.ts';
 import { twoRoles } from './role-target.ts';
 
-const leaderTargets: readonly Json[] = ['primaries', 'leader', 'each-leader', 'leader-link', 'follower'];
+const leaderTargets: readonly Json[] = [
+  'primaries',
+  'leader',
+  'each-leader',
+  'leader-link',
+  'follower',
+  'followers',
+];
 /** These shapes cut nothing in a smaller role. */
 const needThreeNodes: readonly Json[] = ['bridge', 'majorities-ring'];
 /** These mean the same with and without roles. */
