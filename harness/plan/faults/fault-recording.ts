@@ -1,7 +1,7 @@
 // A run's faults as a timed list of calls. Another run can replay all or some of them.
 
 import { abandonedKills } from '../../../checkers/faults/abandoned-kills.ts';
-import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
+import { type Evidence, parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
@@ -15,6 +15,7 @@ import { phases } from '../../generator/order.ts';
 import { script } from '../../generator/script.ts';
 import { sequence } from '../../generator/sources.ts';
 import { sleep, timeLimit } from '../../generator/timing.ts';
+import { appliedAmounts } from '../../nemesis/clock/clock-amounts.ts';
 import type { FaultBand } from '../../nemesis/nemesis.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 
@@ -22,7 +23,7 @@ export interface FaultRecording {
   readonly nodes: readonly string[];
   /** As for `--nemesis`: their names, `upgrade` with its versions. */
   readonly faults: readonly string[];
-  /** The run's seed, which also decides amounts such as the size of a clock jump. */
+  /** The run's seed, which also decides whatever a call leaves open. */
   readonly seed: number;
   /** The duration of the fault phase. */
   readonly lengthMs: number;
@@ -85,12 +86,9 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       // The beginning of a call in the background chooses its nodes.
       if (wasBegun && chosen !== undefined)
         calls[beginning] = { ...(calls[beginning] as RecordedCall), value: chosen };
-      calls.push({
-        atMs: (begun - start) / nanosPerMs,
-        tookMs: (time - begun) / nanosPerMs,
-        f,
-        ...(chosen === undefined ? {} : { value: chosen }),
-      });
+      const call = { atMs: (begun - start) / nanosPerMs, tookMs: (time - begun) / nanosPerMs, f };
+      const values = clockValues(f, evidence) ?? [chosen];
+      calls.push(...values.map((each) => ({ ...call, ...(each !== undefined && { value: each }) })));
     }
   }
   return {
@@ -101,6 +99,12 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
     lengthMs: Math.max(0, end - start) / nanosPerMs,
     calls,
   };
+}
+
+/** A clock fault keeps its amounts. Only a jump is split into one call for each, since other calls take time and would come in turn. */
+function clockValues(f: string, evidence: Evidence): readonly Json[] | undefined {
+  const amounts = appliedAmounts(evidence);
+  return amounts.length === 1 || (amounts.length > 1 && f === 'bump-clock') ? amounts : undefined;
 }
 
 export function nemesisValues({ faults, upgrade }: Pick<PlanSummary, 'faults' | 'upgrade'>): string[] {

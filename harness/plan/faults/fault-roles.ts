@@ -1,7 +1,7 @@
 // Names the nodes of recorded faults by their role, because another run may have another leader.
 
 import type { Json } from '../../../checkers/json.ts';
-import { isJsonObject } from '../../../checkers/json.ts';
+import { isJsonObject, sameValue } from '../../../checkers/json.ts';
 import type { Role } from '../../core/roles.ts';
 import { type FaultRecording, type RecordedCall, recordedBands } from './fault-recording.ts';
 
@@ -19,20 +19,20 @@ export function aimedAtRoles(
     // A heal without targets applies to all nodes.
     if (heals.has(call.f)) return call;
     if (value === undefined) return call;
-    const { program, force, targets = null } = isJsonObject(value) ? value : {};
+    const { targets, ...how } = isJsonObject(value) ? value : {};
     // Faults that destroy data give a word such as `follower` the same node each time.
-    if (force === true) return { ...call, value };
-    const hit = program === undefined ? value : targets;
+    if (how['force'] === true) return { ...call, value };
+    const hit = targets ?? value;
     const wordIn = (members: readonly string[]): string | undefined => {
       const leaders = leadersAt(call.atMs).filter((node) => members.includes(node));
       // An isolated leader may still claim leadership. A partition targets the new leader, and other faults target both.
-      const leader = (isCut && isJsonObject(value)) || leaders.length === 1 ? leaders.at(-1) : undefined;
+      const leader = (isCut && isJsonObject(hit)) || leaders.length === 1 ? leaders.at(-1) : undefined;
       const word = leader === undefined ? undefined : targetWord(hit, leader, members);
       return word === 'leader' && wasCut ? 'each-leader' : word;
     };
     const target = roles.length > 1 ? targetInRole(roles, wordIn) : wordIn(recording.nodes);
     if (target === undefined) return { ...call, value };
-    return { ...call, value: program === undefined ? target : { program, targets: target } };
+    return { ...call, value: targets === undefined ? target : { ...how, targets: target } };
   };
   return { ...recording, calls: recording.calls.map(aimed) };
 }
@@ -52,6 +52,8 @@ function targetInRole(
 /** The keyword, such as `primaries`, that describes these targets or this partition among `nodes`; undefined if there is none. */
 function targetWord(value: Json, leader: string, nodes: readonly string[]): string | undefined {
   if (Array.isArray(value)) {
+    const followers = nodes.filter((node) => node !== leader);
+    if (followers.length > 1 && sameValue(value, followers)) return 'followers';
     if (value.length !== 1 || !nodes.includes(value[0])) return undefined;
     return value[0] === leader ? 'primaries' : 'follower';
   }

@@ -91,6 +91,29 @@ test('one of several programs, and the versions of an upgrade', () => {
   });
 });
 
+test('a clock jump keeps its amounts, also when it is aimed by role', () => {
+  const jump = (atMs: number, amounts: Record<string, number>) => {
+    const nodes = Object.fromEntries(Object.entries(amounts).map(([node, byMs]) => [node, { byMs }]));
+    const evidence = { targets: Object.keys(amounts), nodes };
+    return [
+      nemesis(atMs, 'invoke', 'bump-clock', 'all'),
+      nemesis(atMs + 5, 'info', 'bump-clock', { status: 'applied', evidence }),
+    ];
+  };
+  const recording = faultRecording(
+    { ...plan, nodes: ['n1', 'n2', 'n3'], faults: faultBands(['clock']) },
+    History.of([...events.slice(0, 2), ...jump(1100, { n1: 50, n2: -30_000, n3: 50 })]),
+  );
+  expect(recording.calls.map(({ value }) => value)).toEqual([
+    { targets: ['n1', 'n3'], byMs: 50 },
+    { targets: ['n2'], byMs: -30_000 },
+  ]);
+  expect(aimedAtRoles(recording, () => ['n2']).calls.map(({ value }) => value)).toEqual([
+    { targets: 'followers', byMs: 50 },
+    { targets: 'primaries', byMs: -30_000 },
+  ]);
+});
+
 test('a forced call stays forced', () => {
   const value = { targets: ['n2'], force: true };
   const forced = [

@@ -1,10 +1,11 @@
 // Converts the history of a run to a scenario that repeats it. The random choices of faults (targets, amounts) become
 // explicit arguments, so that a call keeps its meaning when earlier calls are removed.
 
-import { type Evidence, parseFaultRecord } from '../../../../../checkers/faults/fault-record.ts';
+import { parseFaultRecord } from '../../../../../checkers/faults/fault-record.ts';
 import type { History } from '../../../../../checkers/history/history.ts';
 import type { Json } from '../../../../../checkers/json.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
+import { appliedAmounts } from '../../../../nemesis/clock/clock-amounts.ts';
 import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
 
 /** Nemesis calls without effect on the cluster. */
@@ -63,25 +64,6 @@ function explicitSteps(
   if (targets === undefined) return status === 'skipped' ? [] : [step(asked)];
   // A fault that started but did not complete also has targets, and may have had an effect.
   if (targets.length === 0 || (status === 'skipped' && nodes !== undefined)) return [];
-  const amounts = clockAmounts(f, targets, nodes);
-  return amounts === undefined ? [step(targets)] : amounts.map(step);
-}
-
-/** One step per clock, because each clock had its own random amount. Undefined for other faults. */
-function clockAmounts(
-  f: string,
-  targets: readonly string[],
-  nodes: Evidence['nodes'],
-): readonly Json[] | undefined {
-  const isStrobe = f === 'strobe-clock';
-  if (!isStrobe && !['bump-clock', 'rate-clock', 'rate-monotonic'].includes(f)) return undefined;
-  return targets.flatMap((target): Json[] => {
-    const { byMs, rate, deltaMs, periodMs, durationMs } = nodes?.[target] ?? {};
-    if (isStrobe && deltaMs !== undefined && periodMs !== undefined && durationMs !== undefined) {
-      return [{ targets: [target], strobe: { deltaMs, periodMs, durationMs } }];
-    }
-    if (byMs !== undefined) return [{ targets: [target], byMs }];
-    if (rate !== undefined) return [{ targets: [target], rate }];
-    return [];
-  });
+  const amounts = appliedAmounts(evidence);
+  return amounts.length === 0 ? [step(targets)] : amounts.map(step);
 }
