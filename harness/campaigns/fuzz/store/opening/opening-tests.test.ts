@@ -119,6 +119,7 @@ describe('the rest of the opening', () => {
     expect(names()).toEqual([
       'storms',
       'isolated leader',
+      'leases',
       'lagging follower',
       'small thresholds and catching up',
       'healthy majority',
@@ -127,6 +128,7 @@ describe('the rest of the opening', () => {
     expect(names(withoutCuts)).toEqual([
       'storms',
       'isolated leader',
+      'leases',
       'lagging follower',
       'small thresholds and catching up',
       'snapshot for a deposed leader',
@@ -158,6 +160,35 @@ describe('the rest of the opening', () => {
     ]);
     expect(config?.overtimeMs).toBeGreaterThan(30_000);
     expect(config?.workload).toBe('register');
+  });
+
+  it('skews clocks in both directions, and restarts the followers, right after it has cut off the leader', () => {
+    const whileCut = (...calls: string[]) => [
+      'start-partition leader',
+      ...calls,
+      'stop-partition',
+      'await-write',
+    ];
+    const skewed = (forwardMs: number) =>
+      whileCut(
+        'bump-clock primaries:-30000',
+        `bump-clock followers:${forwardMs}`,
+        'await-write',
+        'reset-clock',
+      );
+    const restarted = whileCut('kill followers', 'start', 'await-write');
+    const costly = { callsPerSecond: 50_000 };
+    expect(callsOf(part('leases', costly))).toEqual([
+      ...skewed(30_000),
+      ...restarted,
+      ...skewed(30_000),
+      ...skewed(288_000),
+    ]);
+    expect(callsOf(part('leases', { ...costly, faults: ['partition', 'kill'] }))).toEqual(restarted);
+    expect(names({ faults: ['partition', 'clock'], targeted: { clock: ['clock:n1'] } })).not.toContain(
+      'leases',
+    );
+    expect(names({ faults: ['kill', 'clock'] })).not.toContain('leases');
   });
 
   it('waits no longer than the measured store needs in its other parts', () => {
@@ -337,7 +368,7 @@ describe('the rest of the opening', () => {
 
   it('has small thresholds only where a node must catch up', () => {
     expect(later(withoutCuts).map(({ config }) => config.settings?.split(',')[1])).toEqual(
-      [10, 1000, 10, 10, 10, 1000, 1000].map((value) => `snapshotEntries=${value}`),
+      [10, 1000, 1000, 10, 10, 10, 1000, 1000].map((value) => `snapshotEntries=${value}`),
     );
   });
 
@@ -356,6 +387,7 @@ describe('the rest of the opening', () => {
     expect(names({ ...withoutCuts, stretch: 2 })).toEqual([
       'storms',
       'isolated leader + healthy majority',
+      'leases',
       'lagging follower',
       'small thresholds and catching up',
       'snapshot for a deposed leader',

@@ -7,6 +7,7 @@ import type { OpeningSearch } from './aims.ts';
 import { idleReads } from './idle-reads.ts';
 import { largeValues } from './large-values.ts';
 import { lateMessages } from './late-messages.ts';
+import { leases } from './leases.ts';
 import * as meeting from './meeting-parts.ts';
 import { mixedDeletes } from './mixed-deletes.ts';
 import * as parts from './parts.ts';
@@ -76,6 +77,7 @@ const firstRound: readonly Part[] = [
     aimsAt: ['voter-restarted'],
     script: only(isDeclaredRaft, meeting.crashedVoter),
   },
+  { number: 44, name: 'leases', script: only(failsOver, leases) },
   { number: 1, name: 'failing dependencies', script: parts.failingDependencies },
   { number: 2, name: 'restarts', script: parts.restartsWithoutStorms },
   { number: 3, name: 'disk errors', script: parts.diskErrors },
