@@ -141,7 +141,7 @@ const directions = [
 ] as const;
 
 function describeEffect(seen: NodeEvidence, isClock: boolean, fault: string): Omit<Hit, 'node'> {
-  if (isClock) return { kind: 'clock', ...clockChange(seen) };
+  if (isClock) return { kind: 'clock', ...describeClock(seen) };
   if (seen.program !== undefined) return { kind: 'other', what: `${fault} ${seen.program}` };
   if (seen.now === 'dead')
     return fault === 'kill'
@@ -151,18 +151,27 @@ function describeEffect(seen: NodeEvidence, isClock: boolean, fault: string): Om
   return { kind: 'other', what: fault };
 }
 
-function clockChange({ byMs, rate, deltaMs }: NodeEvidence): Pick<Hit, 'what' | 'short'> {
+function describeClock(seen: NodeEvidence): Pick<Hit, 'what' | 'short'> {
+  const skew = skewOf(seen);
+  return skew === undefined ? { what: 'clock changed' } : { what: `clock ${skew.text}`, short: skew.short };
+}
+
+/** What a call did to a node's clock, as in `back by 30 s` and `−30 s`. Undefined if it recorded no amount. */
+export function skewOf({
+  byMs,
+  rate,
+  deltaMs,
+}: NodeEvidence = {}): { readonly text: string; readonly short: string } | undefined {
   if (byMs !== undefined) {
     const [direction, sign] = byMs < 0 ? ['back', '−'] : ['ahead', '+'];
     return {
-      what: `clock ${direction} by ${Math.abs(byMs) / 1000} s`,
+      text: `${direction} by ${Math.abs(byMs) / 1000} s`,
       short: sign + roundedSeconds(Math.abs(byMs)),
     };
   }
-  if (rate !== undefined) return { what: `clock at ${rate} times normal speed`, short: `×${rate}` };
-  if (deltaMs !== undefined)
-    return { what: `clock back and forth by ${deltaMs / 1000} s`, short: `±${roundedSeconds(deltaMs)}` };
-  return { what: 'clock changed' };
+  if (rate !== undefined) return { text: `at ${rate} times normal speed`, short: `×${rate}` };
+  if (deltaMs === undefined) return undefined;
+  return { text: `back and forth by ${deltaMs / 1000} s`, short: `±${roundedSeconds(deltaMs)}` };
 }
 
 function roundedSeconds(ms: number): string {

@@ -12,9 +12,11 @@ import {
   faultSpans,
   whyWithoutEffect,
 } from '../../../checkers/faults/fault-spans.ts';
+import { skewOf } from '../../../checkers/faults/node-faults.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { nemesisEvents } from '../../../checkers/history/operation-kinds.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { groupBy } from '../../../harness/core/group-by.ts';
 import type { FaultBand } from '../../../harness/nemesis/nemesis.ts';
 import { parseForced } from '../../../harness/nemesis/targets.ts';
 import { wordsOf } from '../../text/evidence-text.ts';
@@ -217,16 +219,23 @@ function joinTargets(periods: readonly FaultStage[]): string[] {
   return [...new Set(periods.flatMap(({ targets }) => targets))];
 }
 
-/** The names of the nodes, or the description of a partition: `the leader n1 is alone`. */
+/** The names of the nodes, with the skew of their clocks, or the description of a partition: `the leader n1 is alone`. */
 export function describeTargets(outcome: FaultSpan['outcome'], nodes = affectedTargets(outcome)): string[] {
-  const { note, program } = outcome.evidence;
+  const { note, program, nodes: seen = {} } = outcome.evidence;
+  const bySkew = groupBy(nodes ?? [], (node) => skewOf(seen[node])?.text);
+  if (bySkew.size > 0 && !bySkew.has(undefined))
+    return [...bySkew].map(([skew, skewed]) => `${wordsOf(skewed, 200)} ${skew}`);
   const text = wordsOf(nodes ?? note, 200);
   if (text === '') return [];
   return [program === undefined ? text : `${wordsOf(program)} on ${text}`];
 }
 
 function targetNames({ evidence }: FaultSpan['outcome'], nodes: readonly string[]): string[] {
-  return (evidence.grudge ? partitionNames(evidence) : nodes).map((name) => safeLine(shortened(name, 40)));
+  return (evidence.grudge ? partitionNames(evidence) : nodes).map((node) => {
+    const name = safeLine(shortened(node, 40));
+    const skew = skewOf(evidence.nodes?.[node]);
+    return skew === undefined ? name : `${name} (${skew.short})`;
+  });
 }
 
 /** The nodes that are cut off, if they are fewer than the others. Otherwise the shape. */

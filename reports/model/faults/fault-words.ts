@@ -6,6 +6,7 @@ import { affectedTargets } from '../../../checkers/faults/fault-spans.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { pushTo } from '../../../checkers/push-to.ts';
+import { groupBy } from '../../../harness/core/group-by.ts';
 import { nanosPerMs } from '../../../harness/core/time/clock.ts';
 import { diskFaults } from '../../../harness/facts/disk-faults.ts';
 import { durationText } from '../../text/time-text.ts';
@@ -191,14 +192,15 @@ const removeWhileCutOff: Describe = (who, evidence, nodes) => {
 const resetClock = (): string => 'reset the clocks';
 
 const bumpClock: Describe = (who, evidence, nodes) => {
-  const jumps = nodes.flatMap((node) => {
-    const byMs = evidence.nodes?.[node]?.byMs;
-    if (byMs === undefined) return [];
-    return `${node} ${byMs < 0 ? 'back' : 'forward'} by ${durationText(Math.abs(byMs) * nanosPerMs)}`;
-  });
-  const isKnown = jumps.length > 0 && jumps.length === nodes.length;
+  const byAmount = groupBy(nodes, (node) => evidence.nodes?.[node]?.byMs);
+  const jumps = [...byAmount].map(
+    ([byMs = 0, skewed]) =>
+      `${list(skewed)} ${byMs < 0 ? 'back' : 'forward'} by ${durationText(Math.abs(byMs) * nanosPerMs)}`,
+  );
+  const isKnown = jumps.length > 0 && !byAmount.has(undefined);
+  const clocks = byAmount.size < nodes.length ? 'clocks' : 'clock';
   return {
-    harm: isKnown ? `set the clock of ${jumps.join(' and that of ')}` : `make the clock of ${who} jump`,
+    harm: isKnown ? `set the ${clocks} of ${jumps.join(' and that of ')}` : `make the clock of ${who} jump`,
     heal: resetClock,
   };
 };

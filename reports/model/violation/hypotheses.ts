@@ -219,7 +219,18 @@ function causesOnNodes(
   }
   if (!staleShapes.includes(shape)) return [];
   const own = faults.filter(({ operation }) => operation.id === culprit);
-  return own.flatMap((each) => causeOfStaleness(each) ?? []);
+  return [...own.flatMap((each) => causeOfStaleness(each) ?? []), ...earlyTakeover(own, faults)];
+}
+
+/** `own` are the faults on the node that returned the stale value. */
+function earlyTakeover(
+  own: readonly FaultAtOperation[],
+  all: readonly FaultAtOperation[],
+): readonly string[] {
+  const stale = own.find(({ fault }) => fault.kind === 'cut-off')?.fault.node;
+  const skewed = all.find(({ fault }) => fault.kind === 'clock' && fault.node !== stale)?.fault.node;
+  if (stale === undefined || skewed === undefined) return [];
+  return [`${skewed} may have considered ${stale}'s lease expired, because its own clock was skewed.`];
 }
 
 /** `fault` is a fault on the node that acknowledged the lost write. */
