@@ -6,6 +6,7 @@ import { systems } from '../../cluster/systems/registry.ts';
 import { localImageConfig } from '../../docker/images/store-image.ts';
 import { findAdapters } from '../campaigns/gate/find-adapters.ts';
 import { configIn } from '../campaigns/gate/load-config.ts';
+import { faultlineClock, whyNoLocalSkew } from '../core/clock-skew/clock-binary.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../core/exit-codes.ts';
 import { isImageArchive, isImageName } from '../core/images/image-name.ts';
@@ -121,7 +122,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
     ...(client === undefined ? [] : [client]),
     {
       path: configPath,
-      text: configFile({ system: `./${adapter.path}`, needsDocker: !isExample, fixedNodes: compose?.nodes }),
+      text: gateConfig({ system: `./${adapter.path}`, needsDocker: !isExample, fixedNodes: compose?.nodes }),
     },
     ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build, needsDocker: !isExample })]),
   ];
@@ -201,8 +202,15 @@ async function configureCopy(store: GatedStore & { readonly system: string }, fo
   const replaced = provisionalStore();
   // A workflow may rely on the file that this one replaces.
   const isFallback = replaced?.isFallback ?? true;
-  await writeFiles([{ path: configPath, text: configFile({ ...store, isFallback }) }]);
+  await writeFiles([{ path: configPath, text: gateConfig({ ...store, isFallback }) }]);
   describeGate(store.system, replaced);
+}
+
+/** It has the fault `clock` unless this installation would reject it. Off Linux, the file itself leaves it out for local processes. */
+function gateConfig(store: GatedStore): string {
+  const isLocal = store.needsDocker !== true && process.platform === 'linux';
+  const obstacle = isLocal ? whyNoLocalSkew() : faultlineClock.whyNotBuilt();
+  return configFile(store, obstacle === undefined);
 }
 
 /** `replaced` is the store of the configuration that was overwritten. */
@@ -232,7 +240,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
     );
   }
   const files: GeneratedFile[] = [{ path, text }];
-  if (config === undefined) files.push({ path: configPath, text: configFile(store) });
+  if (config === undefined) files.push({ path: configPath, text: gateConfig(store) });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   if (configText !== undefined && !/["']sim["']/.test(configText))
     note(

@@ -25,16 +25,13 @@ const sizesMember = `
     // Some trials have five nodes. Remove this line if your store's members are fixed.
     sizes: nodes === 3 ? [3, 5] : [nodes],`;
 
-export function configFile(store: GatedStore): string {
-  const { system, fixedNodes, bundled, isFallback } = store;
-  const [alone, together] = ["['kill', 'pause']", "['partition', 'kill', 'pause']"];
-  const choices =
-    fixedNodes === undefined
-      ? `// Use 1 for a system that does not replicate its data.
-const nodes = ${bundled?.nodes ?? 3};
-const faults = nodes > 1 ? ${together} : ${alone};`
-      : `const faults = ${fixedNodes === 1 ? alone : together};`;
-  return `${system === undefined ? builtInNotice : ''}${choices}
+const localClockLines = `
+// The clocks of local processes can be skewed only on Linux.
+if (process.platform === 'linux') faults.push('clock');`;
+
+export function configFile(store: GatedStore, skewsClocks: boolean): string {
+  const { system, fixedNodes, isFallback } = store;
+  return `${system === undefined ? builtInNotice : ''}${faultChoices(store, skewsClocks)}
 
 /** @type {import('faultline').GateConfig} */
 export default {${isFallback ? fallbackMember : ''}
@@ -52,6 +49,18 @@ ${fuzzEntry(store)}
 `;
 }
 
+function faultChoices({ fixedNodes, bundled, needsDocker }: GatedStore, skewsClocks: boolean): string {
+  const clock = skewsClocks && needsDocker === true ? ", 'clock'" : '';
+  const [alone, together] = [`['kill', 'pause'${clock}]`, `['partition', 'kill', 'pause'${clock}]`];
+  const choices =
+    fixedNodes === undefined
+      ? `// Use 1 for a system that does not replicate its data.
+const nodes = ${bundled?.nodes ?? 3};
+const faults = nodes > 1 ? ${together} : ${alone};`
+      : `const faults = ${fixedNodes === 1 ? alone : together};`;
+  return skewsClocks && needsDocker !== true ? choices + localClockLines : choices;
+}
+
 /** The store that `init` wrote this text for. Undefined if more than its comments have been changed. */
 export function storeOfConfig(text: string): GatedStore | undefined {
   const code = withoutComments(text);
@@ -65,7 +74,7 @@ export function storeOfConfig(text: string): GatedStore | undefined {
     bundled: system && workload ? { workload, nodes: Number(nodes) } : undefined,
     isFallback: code.includes('fallback: true'),
   };
-  return withoutComments(configFile(store)) === code ? store : undefined;
+  return withoutComments(configFile(store, code.includes("'clock'"))) === code ? store : undefined;
 }
 
 /** Also drops empty lines. */

@@ -43,7 +43,7 @@ it.each(["environment: 'sim'", "nemesis: ['slow-disk']"])(
 
 it("the tutorial's gate does not fall back on real time", async () => {
   await using place = await project();
-  await writeFile(join(place.path, 'faultline.config.mjs'), configFile({ system: './store.mjs' }));
+  await writeFile(join(place.path, 'faultline.config.mjs'), configFile({ system: './store.mjs' }, true));
   const { stdout, stderr } = await place.startWith(withoutDocker, 'gate', '--dry-run');
   expect(stdout).toContain('--env sim');
   expect(stderr).toContain('this gate cannot run here');
