@@ -9,6 +9,7 @@ import type { Timer } from '../core/time/clock.ts';
 import type { Conditions } from '../facts/storm-conditions.ts';
 import type { LeaderEvidence } from './leaders/find-leaders.ts';
 import type { Fault, FaultDescription, FaultOutcome } from './nemesis.ts';
+import type { FailoverTimes } from './network/failover.ts';
 import { type LinkRules, linkRules } from './network/link-rules.ts';
 import { failed } from './outcomes.ts';
 import { type NodeStates, nodeStates } from './process/node-states.ts';
@@ -45,8 +46,8 @@ export interface FaultContext {
   readonly linkRules: LinkRules;
   /** During a storm, faults act at once, and only its end waits for the restarted nodes. */
   readonly storm: { conditions: Conditions | undefined; readonly restarted: Set<NodeName> };
-  /** Its time does not make a growing interval longer. */
-  readonly firstFailover: { tookMs: number };
+  /** The default interval depends on these times. */
+  readonly firstFailover: FailoverTimes;
 }
 
 /** How often a fault is injected and healed. */

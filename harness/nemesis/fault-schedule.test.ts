@@ -53,6 +53,27 @@ describe('the schedule of a fault', () => {
     expect(later.some((call) => call.endsWith('kill all'))).toBe(true);
   });
 
+  it.each([
+    ['a quick failover', { outageMs: 3_000 }, true, [0.5, 0.5, 0.5, 0.5, 1, 0.5]],
+    ['a slow failover', { outageMs: 3_500 }, true, [1, 1, 1, 1, 1, 1]],
+    ['no failover', {}, true, [1, 1, 1, 1, 1, 1]],
+    ["a quick failover with the user's interval", { outageMs: 3_000 }, false, [1, 1, 1, 1, 1, 1]],
+  ])('scales its holds and gaps after %s', (_, times, isIntervalDefault, factors) => {
+    const options = {
+      injections: [{ call: { f: 'kill' }, weight: 1 }],
+      heal: { f: 'start' },
+      intervalMs: 10_000,
+    };
+    const waitsOf = (more: object) => {
+      const plan = faultSchedule({ ...options, ...more, stream: Stream.of(1) });
+      const ops = invocations(simulate(plan, { maxOps: 7, reply: taking(0) }));
+      return ops.slice(1).map(({ time }, i) => time - (ops[i]?.time ?? 0));
+    };
+    const plain = waitsOf({});
+    const scaled = waitsOf({ isIntervalDefault, firstFailover: { tookMs: 5_000, ...times } });
+    expect(scaled.map((wait, i) => Number((wait / (plain[i] ?? 0)).toFixed(2)))).toEqual(factors);
+  });
+
   it('has waits of a range, where one is given', () => {
     const options = { injections: [{ call: { f: 'kill' }, weight: 1 }], heal: { f: 'start' } };
     const range = { intervalMs: 3_000, shortestWaitMs: 10 };

@@ -14,6 +14,7 @@ import { pickWeighted } from '../generator/parallel.ts';
 import { sequence } from '../generator/sources.ts';
 import { aimInjections } from './aim-injections.ts';
 import type { FaultContext, Pace } from './fault-context.ts';
+import { intervalAt } from './interval.ts';
 import type { Fault } from './nemesis.ts';
 
 /** One way to inject a fault, with a relative weight. */
@@ -251,14 +252,6 @@ export function isSkipped({ value }: Op): boolean {
   return typeof value === 'object' && value !== null && 'status' in value && value.status === 'skipped';
 }
 
-const maxGrownIntervalMs = 10_000;
-
-function intervalAt({ intervalMs, intervalGrows, firstFailover }: ScheduleOptions, time: number): number {
-  if (intervalGrows !== true) return intervalMs;
-  const lengthMs = time / nanosPerMs - (firstFailover?.tookMs ?? 0);
-  return Math.max(intervalMs, Math.min(maxGrownIntervalMs, lengthMs / 5));
-}
-
 /** Nanoseconds from `time` to the next call. Asking twice gives the same answer. */
 function wait(options: ScheduleOptions, state: State, time: number): number {
   const minMs = state.count === 0 && !state.isInjected ? 0 : (options.minWaitMs ?? 0);
@@ -279,9 +272,12 @@ function firstRoundFactor({ firstRound, isIntervalDefault }: ScheduleOptions, { 
 
 /** A fault should outlast an election and the clients' timeouts. */
 const minFaultMs = 2_000;
+/** Some faults stay long after a quick failover too, since the store may have other timeouts, or shards that are slower. */
+const fullLengthEvery = 3;
 
 function drawWait(options: ScheduleOptions, { count, isInjected, current }: State, time: number): number {
-  const intervalMs = intervalAt(options, time);
+  const isFullLength = isInjected && count % fullLengthEvery === fullLengthEvery - 1;
+  const intervalMs = Math.max(isFullLength ? options.intervalMs : 0, intervalAt(options, time));
   const { stream, shortestWaitMs } = options;
   const draw = stream.fork(isInjected ? 'hold' : 'gap').draw(count);
   if (shortestWaitMs !== undefined) {

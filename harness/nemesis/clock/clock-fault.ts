@@ -8,6 +8,7 @@ import { elapsedMs, nanosPerMs } from '../../core/time/clock.ts';
 import { chooseNodes } from '../choose-nodes.ts';
 import { callKey, type FaultContext, type FaultType, nodeNames, recordIntent } from '../fault-context.ts';
 import { type Injection, scheduled } from '../fault-schedule.ts';
+import { steadyIntervalMs } from '../interval.ts';
 import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { type Details, failed, joinOutcomes, joinReasons, type NodeOutcome } from '../outcomes.ts';
 import { requireCapability } from '../require-capability.ts';
@@ -199,7 +200,8 @@ class NodeClocks {
     // The expected time between the jumps would be unknown.
     if (this.#rateOf(node.name) !== 1)
       return { status: 'skipped', reason: 'its clock is running at the wrong rate' };
-    const amounts = call.strobe ?? drawStrobe(random, this.#context.pace.intervalMs);
+    const { pace, firstFailover } = this.#context;
+    const amounts = call.strobe ?? drawStrobe(random, steadyIntervalMs({ ...pace, firstFailover }));
     const before = await readClock(this.#context, node, signal);
     this.#markChanged(node.name);
     const seen = await observeStrobe(this.#context, node, amounts, random, signal, {

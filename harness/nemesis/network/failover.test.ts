@@ -15,7 +15,7 @@ const nodeOf = ({ process }: Op) => `n${(Number(process) % 2) + 1}`;
 /** The seconds at which the nemesis calls. Thread 0 writes to n1, and thread 1 to n2. `suspects` are the nodes that may lead. */
 function callsWith(
   acknowledges: (node: string, seconds: number) => boolean,
-  { hasEffect = true, suspects = ['n1'] } = {},
+  { hasEffect = true, suspects = ['n1'], duration = { tookMs: 0 } } = {},
 ) {
   let cutOff: readonly string[] = [];
   const withDetails = wrapper(undefined, {
@@ -35,6 +35,7 @@ function callsWith(
     },
     heal: { f: 'heal' },
     isolated: () => cutOff,
+    duration,
   };
   const waits = awaitingWrites({ nodes: ['n1', 'n2', 'n3'], writes: ['write'], timeoutMs: 0 });
   const clients = pipe(repeat({ f: 'write', value: 1 }), delay(100), onClients);
@@ -53,6 +54,15 @@ function callsWith(
 
 it.each([1, 12])('keeps the old leader cut off for two seconds after an election of %i s', (seconds) => {
   expect(callsWith((node, at) => node === 'n2' && at >= seconds)).toEqual(['cut 0', `heal ${seconds + 2}`]);
+});
+
+it.each([
+  [1, 1_150],
+  [30, Infinity],
+])('measures the outage of an election of %i s', (seconds, outageMs) => {
+  const duration = { tookMs: 0 };
+  callsWith((node, at) => node === 'n2' && at >= seconds, { duration });
+  expect(duration).toMatchObject({ outageMs: expect.closeTo(outageMs, -3) });
 });
 
 it('takes no write of the isolated node for a failover, and heals at the timeout', () => {

@@ -10,14 +10,20 @@ import { deferred, none, sequence } from '../../generator/sources.ts';
 import { sleep } from '../../generator/timing.ts';
 import { awaitWriteCall } from '../await-write.ts';
 
+export interface FailoverTimes {
+  tookMs: number;
+  /** The longest time from a cut to a write on the other side. Infinity if a wait for one ran out, and absent without a cut. */
+  outageMs?: number;
+}
+
 export interface FailoverSteps {
   /** The call that isolates a node which may lead, after these nodes have had their turn. Undefined if no such node is left. */
   readonly cut: (tried: readonly NodeName[]) => Call | undefined;
   readonly heal: Call;
   /** The nodes that are cut off from the majority. */
   readonly isolated: () => readonly NodeName[];
-  /** Gets the failover's length once it is over. */
-  readonly duration?: { tookMs: number };
+  /** Gets the failover's times as they become known. */
+  readonly duration?: FailoverTimes;
 }
 
 /** The time in which clients can read from the old leader what its successor has overwritten. */
@@ -31,13 +37,15 @@ export function failover({ cut, heal, isolated, duration }: FailoverSteps, timeo
   function attempt(tried: readonly NodeName[]): OpGenerator {
     const call = cut(tried);
     if (call === undefined) return none;
-    return phases(
-      sequence([call]),
-      deferred((cutAt) => whileCut(cutAt, tried)),
+    return deferred((calledAt) =>
+      phases(
+        sequence([call]),
+        deferred((cutAt) => whileCut(calledAt, cutAt, tried)),
+      ),
     );
   }
 
-  function whileCut(cutAt: number, earlier: readonly NodeName[]): OpGenerator {
+  function whileCut(calledAt: number, cutAt: number, earlier: readonly NodeName[]): OpGenerator {
     if (isolated().length === 0) return healing;
     const tried = [...earlier, ...isolated()];
     const goOn = phases(
@@ -47,7 +55,12 @@ export function failover({ cut, heal, isolated, duration }: FailoverSteps, timeo
     );
     return phases(
       awaitWrite,
-      deferred((time) => (time < cutAt + timeoutMs * nanosPerMs ? goOn : healing)),
+      deferred((time) => {
+        const isServed = time < cutAt + timeoutMs * nanosPerMs;
+        const outageMs = isServed ? (time - calledAt) / nanosPerMs : Infinity;
+        if (duration !== undefined) duration.outageMs = Math.max(duration.outageMs ?? 0, outageMs);
+        return isServed ? goOn : healing;
+      }),
     );
   }
 
