@@ -5,9 +5,9 @@ import type { History } from './history.ts';
 /** The member of `ext`, and so of the line in `history.jsonl`. */
 export const addedField = 'faultline/added';
 
-export type AddedMark = 'lap' | 'failover' | 'write-once' | 'deletes' | 'final';
+export type AddedMark = 'lap' | 'failover' | 'write-once' | 'deletes' | 'final' | typeof earlyTimeoutMark;
 
-/** The mark on the completion of a call that Faultline ended before the test's timeout. */
+/** The mark on the completion of a call that Faultline ended before the test's timeout, and on its client's later calls in that fault. */
 export const earlyTimeoutMark = 'early-timeout';
 
 export function timedOutEarly(history: History, invocation: number): boolean {

@@ -97,8 +97,8 @@ describe('early timeouts', () => {
     for (const f of ['read', 'write']) {
       const own = during.filter((call) => call.f === f);
       expect(own.filter(({ type }) => type === 'ok').length).toBeGreaterThan(5);
-      expect(own.some(({ node }) => node === 'n1')).toBe(true);
     }
+    expect(during.some(({ f, node }) => f === 'read' && node === 'n1')).toBe(true);
   });
 
   it('end only one call of a side and kind at a time, and wait twice as long for the next', async () => {
@@ -113,7 +113,7 @@ describe('early timeouts', () => {
 
   it('keep the clients that they have freed away from the minority, until the heal', async () => {
     const { avoided, avoidsAfterHeal } = await run(forwarding, partition);
-    expect(avoided).toEqual(['n1', 'n1']);
+    expect(avoided).toEqual(['n1']);
     expect(avoidsAfterHeal).toBe(false);
   });
 
@@ -123,12 +123,13 @@ describe('early timeouts', () => {
     expect(new Set(served.map(({ node }) => node))).toEqual(new Set(nodes));
   });
 
-  it('leave the write that the fault interrupted its whole timeout', async () => {
-    const isInterrupted = (node: string, f: string, atMs: number) =>
-      node === 'n1' && f === 'write' && atMs > 950;
-    const { calls, early } = await run((...call) => (isInterrupted(...call) ? 2_000 : 1), partition);
+  it("leave the old leader's oldest write its whole timeout", async () => {
+    const { calls, early } = await run(
+      (node, f, atMs) => (node === 'n1' && f === 'write' && atMs > faultAtMs ? 2_000 : 1),
+      partition,
+    );
     expect(calls.find(({ ms }) => ms > 1)).toMatchObject({ type: 'ok', ms: 2_000 });
-    expect(early.every(({ atMs }) => atMs > faultAtMs)).toBe(true);
+    expect(early).toEqual([]);
   });
 
   it('spare calls that may wait on purpose', async () => {

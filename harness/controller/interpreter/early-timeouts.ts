@@ -1,4 +1,4 @@
-// Keeps a reader and a writer going on each side of a fault that cuts off or pauses a minority. Clients that follow the leader, and
+// Keeps reads and writes going on each side of a fault that cuts off or pauses a minority. Clients that follow the leader, and
 // nodes that forward to it, would otherwise all wait for the old leader, and its successor would get no write before the heal.
 
 import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
@@ -43,8 +43,6 @@ export class EarlyTimeouts {
   #absent: readonly NodeName[] = [];
   readonly #lanes = new Map<string, Lane>();
   readonly #freedThreads = new Set<number>();
-  /** The oldest write that the fault interrupted. It may have been replicated, so its late answer is worth the whole timeout. */
-  #spared: OpenCall | undefined;
 
   constructor(options: EarlyTimeoutOptions) {
     this.#options = options;
@@ -66,9 +64,14 @@ export class EarlyTimeouts {
     for (const lane of this.#lanes.values()) if (lane.newest?.call === call) endWait(lane);
   }
 
+  /** Whether the thread would still be stuck in the current fault, but for an early timeout. */
+  hasFreed(thread: number): boolean {
+    return this.#freedThreads.has(thread);
+  }
+
   /** Whether the thread's client should leave this node out of its retries, since it would only get stuck again. */
   avoids(thread: number, node: NodeName): boolean {
-    return this.#freedThreads.has(thread) && this.#absent.includes(node);
+    return this.hasFreed(thread) && this.#absent.includes(node);
   }
 
   #observeFault(op: Op): void {
@@ -90,14 +93,12 @@ export class EarlyTimeouts {
     this.#lanes.clear();
     this.#freedThreads.clear();
     this.#absent = absent;
-    const open = [...this.#open.values()];
-    this.#spared = open.find((call) => this.#kindOf(call) === 'write');
-    for (const call of open) this.#startWait(call);
+    for (const call of this.#open.values()) this.#startWait(call);
   }
 
   /** Only the newest call of a lane can time out early: if another has begun since, the lane is not stuck. */
   #startWait(call: OpenCall): void {
-    if (this.#absent.length === 0 || call === this.#spared) return;
+    if (this.#absent.length === 0 || call === this.#oldestMinorityWrite()) return;
     const lane = this.#laneOf(call);
     endWait(lane);
     const cancel = this.#options.timers.after(lane.waitMs, () => {
@@ -109,9 +110,19 @@ export class EarlyTimeouts {
     lane.newest = { call, cancel };
   }
 
+  /** It keeps its whole timeout: a leader that is cut off may give up on its followers after seconds, and acknowledge it. */
+  #oldestMinorityWrite(): OpenCall | undefined {
+    for (const call of this.#open.values())
+      if (this.#sideOf(call) === 'minority' && this.#kindOf(call) === 'write') return call;
+    return undefined;
+  }
+
+  #sideOf({ invocation: { node = '' } }: OpenCall): 'minority' | 'majority' {
+    return this.#absent.includes(node) ? 'minority' : 'majority';
+  }
+
   #laneOf(call: OpenCall): Lane {
-    const side = this.#absent.includes(call.invocation.node ?? '') ? 'minority' : 'majority';
-    const name = `${side} ${this.#kindOf(call)}`;
+    const name = `${this.#sideOf(call)} ${this.#kindOf(call)}`;
     const lane = this.#lanes.get(name) ?? { waitMs: firstWaitMs };
     this.#lanes.set(name, lane);
     return lane;

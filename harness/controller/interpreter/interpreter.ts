@@ -2,7 +2,7 @@
 // generator with them. The recorded interval contains the real one: an invocation is recorded before anything is sent, a
 // completion after the answer has arrived. Does not depend on the system under test or the meaning of the calls.
 
-import { addedField } from '../../../checkers/history/added-calls.ts';
+import { type AddedMark, addedField } from '../../../checkers/history/added-calls.ts';
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { Stream } from '../../core/random.ts';
@@ -55,6 +55,8 @@ export interface InterpreterOptions extends ReplyRules {
   readonly isLeftOut?: (planned: Planned, now: number) => boolean;
   /** Gets each call of a client once it is recorded, and may end it before its timeout. */
   readonly watchCall?: (call: OpenCall) => void;
+  /** The mark of a client's call to which the generator has given none. */
+  readonly markOf?: (thread: number) => AddedMark | undefined;
   /** Each thread draws from its own fork of `stream`. */
   readonly hasThreadStreams?: boolean;
   /** Gets a function that passes news to the generator, as an event of the nemesis that is not recorded. */
@@ -231,7 +233,8 @@ class Interpretation {
     if (call.key !== undefined) invoked.key = call.key;
     if (call.value !== undefined) invoked.value = call.value;
     if (node !== undefined) invoked.node = node;
-    if (added !== undefined) invoked.ext = { [addedField]: added };
+    const mark = added ?? (thread === 'nemesis' ? undefined : this.#options.markOf?.(thread));
+    if (mark !== undefined) invoked.ext = { [addedField]: mark };
     const invocation = this.#record(invoked);
     this.#open.set(thread, invocation);
     if (thread === 'nemesis') this.#injectFault(call);
