@@ -46,7 +46,7 @@ export interface Fault extends FaultDescription {
   /** Ends the main phase: waits for a call that runs in the background. */
   readonly finish?: OpGenerator;
   /** Begins the main phase: isolates the leader until another node has taken over. */
-  readonly failover?: ((timeoutMs: number) => OpGenerator) | undefined;
+  readonly failover?: ((timeoutMs: number, companions?: readonly Wrapper[]) => OpGenerator) | undefined;
   /** Adds calls of this fault to the other faults' calls, at the moments when it does the most harm. */
   readonly accompany?: ((during: 'failover' | 'random faults') => Wrapper) | undefined;
   /** Replaces the generators of these faults. The main phase lasts until the schedule ends, which may be after `lengthMs`. */

@@ -17,11 +17,13 @@ const shortTest = 'test register --env sim --nodes 3 --rate 50 --time-limit 3s';
 const run = (flags: string) => runIn(place.path, `${shortTest} ${flags}`.split(' '));
 
 describe('a lease on the wall clock', { timeout: 400_000 }, () => {
-  it.each([1, 2, 3])('fails the first failover, which names the skew (seed %i)', async (seed) => {
+  it.each([1, 2, 3])('fails the repeated failover, which names the skew (seed %i)', async (seed) => {
     const { stdout, exitCode } = await run(
       `--mutant wall-clock-lease --nemesis partition,clock --seed ${seed}`,
     );
-    expect(stdout).toMatch(/Partition: the leader (n\d) is isolated \(1\.5 s.*\s+- Clock: \1 back by 30 s/);
+    expect(stdout).toMatch(
+      /Partition: the leader (n\d) is isolated \([45]\.\d s.*\s+- Clock: \1 back by 30 s/,
+    );
     expect(exitCode).toBe(exitCodes.violation);
   });
 

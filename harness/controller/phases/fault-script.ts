@@ -30,7 +30,7 @@ export function firstFailover({ faults, failoverTimeoutMs = 0 }: ScheduleOptions
   const failover = faults.find((fault) => fault.failover)?.failover;
   if (failover === undefined || failoverTimeoutMs === 0) return none;
   const companions = faults.flatMap((fault) => fault.accompany?.('failover') ?? []);
-  return pipe(failover(failoverTimeoutMs), ...companions, markedAs('failover'));
+  return pipe(failover(failoverTimeoutMs, companions), markedAs('failover'));
 }
 
 export function injectFaults(test: ScheduleOptions): OpGenerator {
@@ -48,7 +48,8 @@ function findTakeover({ faults }: ScheduleOptions): Fault['takeover'] {
 }
 
 function randomFaults({ faults, outages }: ScheduleOptions): OpGenerator {
-  const own = outages ? outageSchedule(faults, outages) : any(...faults.map((fault) => fault.generator));
+  if (outages !== undefined) return outageSchedule(faults, outages);
+  const own = any(...faults.map((fault) => fault.generator));
   return pipe(own, ...faults.flatMap((fault) => fault.accompany?.('random faults') ?? []));
 }
 

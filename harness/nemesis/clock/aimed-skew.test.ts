@@ -11,7 +11,7 @@ import { wallClock } from './clock-faults.ts';
 
 const isolation = [{ f: 'start-partition', value: 'leader' }, { f: 'stop-partition' }];
 const pause = [{ f: 'pause', value: 'primaries' }, { f: 'resume' }];
-const bothJumps = ['bump-clock n1 -30000', 'bump-clock n2,n3 30000'];
+const bothJumps = ['bump-clock primaries -30000', 'bump-clock followers 30000'];
 
 /** Every injection hits n1. */
 function evidenceOf({ f }: Op) {
@@ -64,9 +64,23 @@ describe('the skew that accompanies other faults', () => {
     expect([back - paused, forward - back, reset - resumed]).toEqual([1, 1, 251]);
   });
 
+  it('lets only the first pause last for four seconds', () => {
+    const times = run([...pause, ...pause, ...pause]).flatMap(({ f, time }) =>
+      f.endsWith('clock') ? [] : time / 1e9,
+    );
+    const lengths = [0, 2, 4].map((i) => (times[i + 1] ?? 0) - (times[i] ?? 0));
+    expect(lengths.map((seconds) => seconds >= 4)).toEqual([true, false, false]);
+  });
+
   it('follows each cut of a failover, also while no leader is known', () => {
     const cut = [{ f: 'start-partition', value: [['n1'], ['n2', 'n3']] }, { f: 'stop-partition' }];
-    const skewed = ['start-partition', ...bothJumps, 'stop-partition', 'reset-clock'];
+    const skewed = [
+      'start-partition',
+      'bump-clock n1 -30000',
+      'bump-clock n2,n3 30000',
+      'stop-partition',
+      'reset-clock',
+    ];
     expect(callsOf([...cut, ...cut], { during: 'failover' })).toEqual([...skewed, ...skewed]);
     expect(callsOf(cut)).toEqual(['start-partition', 'stop-partition']);
   });
@@ -94,7 +108,7 @@ describe('the skew that accompanies other faults', () => {
   });
 
   it.each([
-    [['primaries'], ['bump-clock n1 -30000']],
+    [['primaries'], ['bump-clock primaries -30000']],
     [['primaries', 'followers'], bothJumps],
     [['follower'], []],
   ])('keeps to the targets %j', (targets, jumps) => {

@@ -2,7 +2,7 @@
 // clock goes back, so that it overstays its lease. The others' go forward, so that they stop honoring it early. Both jumps must follow
 // the last heartbeat, which would renew the lease by the new time.
 
-import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
+import { evidenceIn, parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { affectedTargets } from '../../../checkers/faults/fault-spans.ts';
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
@@ -16,6 +16,8 @@ import { parseRoleTarget } from '../roles/role-target.ts';
 export const leaseJumpMs = 30_000;
 /** A leader that resumes needs its wrong clock until it has answered the reads that are waiting. */
 const resetDelayMs = 250;
+/** Most random pauses are shorter than an election and the read after it, and no failover makes up for that. */
+const firstPauseMs = 4_000;
 const reset: Call = { f: 'reset-clock', value: 'all' };
 
 /** By the call that takes a leader away, the call that brings it back. */
@@ -36,10 +38,12 @@ interface State {
   readonly dueAt: number;
   /** The name of its own call that is in progress. */
   readonly calling?: string | undefined;
-  /** The wrapped generator's call in progress is to be followed by the jumps. */
-  readonly isChosen: boolean;
+  /** The wrapped generator's latest injection, if the jumps are to follow it. */
+  readonly chosen?: Call | undefined;
   /** The calls whose next injection at the leader leaves the clocks alone. */
   readonly skipsNext: readonly string[];
+  /** Set by the first pause with skew. The wrapped generator makes no call before this time. */
+  readonly pausedUntil?: number;
   /** The call after which the clocks are reset. */
   readonly heal?: string | undefined;
 }
@@ -47,11 +51,13 @@ interface State {
 /** Wraps a generator of the nemesis, which does not see the added calls. */
 export function withAimedSkew(options: AimedSkew): Wrapper {
   return wrapper<State>(
-    { queue: [], dueAt: 0, isChosen: false, skipsNext: [] },
+    { queue: [], dueAt: 0, skipsNext: [] },
     {
       next(self, context) {
         const [call, ...queue] = self.state.queue;
         if (call === undefined) {
+          const { pausedUntil = 0 } = self.state;
+          if (context.time < pausedUntil) return pending(self, pausedUntil);
           const next = self.inner.next(context);
           // The clock's own schedule would end the skew early. The reset after the heal serves both.
           const isPremature =
@@ -74,23 +80,37 @@ export function withAimedSkew(options: AimedSkew): Wrapper {
   );
 }
 
-function afterInvocation(state: State, { f, value }: Op, { during }: AimedSkew): State {
+function afterInvocation(state: State, call: Call, { during }: AimedSkew): State {
+  const { f, value } = call;
   if (!Object.hasOwn(heals, f)) return state;
-  if (during === 'failover') return { ...state, isChosen: true };
+  if (during === 'failover') return { ...state, chosen: call };
   const isAtLeader = leaderTargets.includes(parseRoleTarget(value)?.target ?? value);
-  if (!isAtLeader || state.heal !== undefined) return { ...state, isChosen: false };
-  const isChosen = !state.skipsNext.includes(f);
+  if (!isAtLeader || state.heal !== undefined) return { ...state, chosen: undefined };
   const others = state.skipsNext.filter((each) => each !== f);
-  return { ...state, isChosen, skipsNext: isChosen ? [...others, f] : others };
+  return state.skipsNext.includes(f)
+    ? { ...state, chosen: undefined, skipsNext: others }
+    : { ...state, chosen: call, skipsNext: [...others, f] };
 }
 
 function afterCompletion(state: State, event: Op, options: AimedSkew): State {
   if (event.f === state.heal)
     return { ...state, queue: [reset], dueAt: event.time + resetDelayMs * nanosPerMs, heal: undefined };
-  if (!state.isChosen || !Object.hasOwn(heals, event.f)) return state;
+  if (event.f !== state.chosen?.f) return state;
   const leaders = nodesTakenAway(event, options.nodes);
-  if (leaders.length === 0) return state;
-  return { ...state, queue: jumps(leaders, options), dueAt: 0, heal: heals[event.f] };
+  const followers = options.nodes.filter((node) => !leaders.includes(node));
+  if (leaders.length === 0 || followers.length === 0) return state;
+  // Unlike names, these words still fit if `why` drops an earlier fault, and another node leads.
+  const queue = hitsReportedLeader(state.chosen, event)
+    ? jumps('primaries', 'followers', options)
+    : jumps(leaders, followers, options);
+  const isFirstPause = event.f === 'pause' && state.pausedUntil === undefined;
+  const hold = isFirstPause && { pausedUntil: event.time + firstPauseMs * nanosPerMs };
+  return { ...state, ...hold, queue, dueAt: 0, heal: heals[event.f] };
+}
+
+/** A leader that was only inferred may not be inferred again. */
+function hitsReportedLeader(injection: Call, completion: Op): boolean {
+  return leaderTargets.includes(injection.value) && evidenceIn(completion.value).leaderBasis === undefined;
 }
 
 function nodesTakenAway(event: Op, nodes: readonly NodeName[]): readonly NodeName[] {
@@ -100,9 +120,8 @@ function nodesTakenAway(event: Op, nodes: readonly NodeName[]): readonly NodeNam
 }
 
 /** Each direction is a call of its own, so that `why` can tell which of them matters. */
-function jumps(leaders: readonly NodeName[], { nodes, sparesFollowers }: AimedSkew): readonly Call[] {
-  const followers = nodes.filter((node) => !leaders.includes(node));
-  const back = { f: 'bump-clock', value: { targets: leaders, byMs: -leaseJumpMs } };
+function jumps(leader: Json, followers: Json, { sparesFollowers }: AimedSkew): readonly Call[] {
+  const back = { f: 'bump-clock', value: { targets: leader, byMs: -leaseJumpMs } };
   const forward = { f: 'bump-clock', value: { targets: followers, byMs: leaseJumpMs } };
-  return sparesFollowers || followers.length === 0 ? [back] : [back, forward];
+  return sparesFollowers ? [back] : [back, forward];
 }

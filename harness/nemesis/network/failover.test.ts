@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Op } from '../../../checkers/history/operation.ts';
-import { pipe, wrapper } from '../../generator/generator.ts';
+import { pipe, type Wrapper, wrapper } from '../../generator/generator.ts';
+import { map } from '../../generator/map-calls.ts';
 import { during } from '../../generator/parallel.ts';
 import { invocations, simulate } from '../../generator/simulate.ts';
 import { repeat } from '../../generator/sources.ts';
@@ -15,7 +16,7 @@ const nodeOf = ({ process }: Op) => `n${(Number(process) % 2) + 1}`;
 /** The seconds at which the nemesis calls. Thread 0 writes to n1, and thread 1 to n2. `suspects` are the nodes that may lead. */
 function callsWith(
   acknowledges: (node: string, seconds: number) => boolean,
-  { hasEffect = true, suspects = ['n1'], duration = { tookMs: 0 } } = {},
+  { hasEffect = true, suspects = ['n1'], times = { tookMs: 0 }, companions = [] as Wrapper[] } = {},
 ) {
   let cutOff: readonly string[] = [];
   const withDetails = wrapper(undefined, {
@@ -35,18 +36,21 @@ function callsWith(
     },
     heal: { f: 'heal' },
     isolated: () => cutOff,
-    duration,
+    times,
   };
   const waits = awaitingWrites({ nodes: ['n1', 'n2', 'n3'], writes: ['write'], timeoutMs: 0 });
   const clients = pipe(repeat({ f: 'write', value: 1 }), delay(100), onClients);
-  const ops = simulate(pipe(during(waits(onNemesis(failover(steps, 20_000))), clients), withDetails), {
-    reply: (op) => ({
-      afterNanos: 150e6,
-      outcome: acknowledges(nodeOf(op), op.time / second)
-        ? { type: 'ok' }
-        : { type: 'fail', error: { code: 'refused' } },
-    }),
-  });
+  const ops = simulate(
+    pipe(during(waits(onNemesis(failover(steps, 20_000, companions))), clients), withDetails),
+    {
+      reply: (op) => ({
+        afterNanos: 150e6,
+        outcome: acknowledges(nodeOf(op), op.time / second)
+          ? { type: 'ok' }
+          : { type: 'fail', error: { code: 'refused' } },
+      }),
+    },
+  );
   return invocations(ops).flatMap(({ process, f, time }) =>
     process === 'nemesis' ? `${f} ${Math.floor(time / second)}` : [],
   );
@@ -60,9 +64,20 @@ it.each([
   [1, 1_150],
   [30, Infinity],
 ])('measures the outage of an election of %i s', (seconds, outageMs) => {
-  const duration = { tookMs: 0 };
-  callsWith((node, at) => node === 'n2' && at >= seconds, { duration });
-  expect(duration).toMatchObject({ outageMs: expect.closeTo(outageMs, -3) });
+  const times = { tookMs: 0 };
+  callsWith((node, at) => node === 'n2' && at >= seconds, { times });
+  expect(times).toMatchObject({ outageMs: expect.closeTo(outageMs, -3) });
+});
+
+it('repeats itself with a companion, unless the store has not failed over', () => {
+  const companions = [map((call) => (call.f === 'heal' ? { f: 'other heal' } : call))];
+  expect(callsWith((node) => node === 'n2', { companions })).toEqual([
+    'cut 0',
+    'heal 2',
+    'cut 3',
+    'other heal 6',
+  ]);
+  expect(callsWith((node) => node === 'n1', { companions })).toEqual(['cut 0', 'heal 20']);
 });
 
 it('takes no write of the isolated node for a failover, and heals at the timeout', () => {

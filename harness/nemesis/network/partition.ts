@@ -157,7 +157,8 @@ function make(context: FaultContext): Fault {
   const isolated = () => (links.areCut() ? minority : []);
   return {
     ...description,
-    failover: (timeoutMs) => failover({ cut, heal, isolated, duration: context.firstFailover }, timeoutMs),
+    failover: (timeoutMs, companions) =>
+      failover({ cut, heal, isolated, times: context.firstFailover }, timeoutMs, companions),
     nemesis: {
       fs: ['start-partition', 'stop-partition'],
       restoreOrder: restoreOrder.net,
