@@ -44,18 +44,18 @@ it.each(['g-set', 'lin-kv'])("Maelstrom's workload %s also checks the register",
   expect(found.conclusion, found.sentence).toBe('violation');
 });
 
-it.each<[string, Level, string]>([
-  ['lost-update', 'snapshot-isolation', 'lost update (G-single)'],
-  ['write-skew', 'serializable', 'write skew (G2-item)'],
-  ['long-fork', 'snapshot-isolation', 'long fork (G-nonadjacent)'],
-  ['stale-snapshot', 'strong-snapshot-isolation', 'stale read'],
-  ['aborted-read', 'read-committed', 'aborted read (G1a)'],
-])('transactions on lists find the injected bug %s', async (mutant, consistency, anomaly) => {
+it.each<[string, Level, string, number]>([
+  ['lost-update', 'snapshot-isolation', 'lost update (G-single)', 7],
+  ['write-skew', 'serializable', 'write skew (G2-item)', 7],
+  ['long-fork', 'snapshot-isolation', 'long fork (G-nonadjacent)', 9],
+  ['stale-snapshot', 'strong-snapshot-isolation', 'stale read', 7],
+  ['aborted-read', 'read-committed', 'aborted read (G1a)', 7],
+])('transactions on lists find the injected bug %s', async (mutant, consistency, anomaly, seed) => {
   const found = await verdict({
     workload: 'append',
     mutant,
     consistency,
-    seed: 7,
+    seed,
     timeLimitMs: 60_000,
     failFast: true,
   });

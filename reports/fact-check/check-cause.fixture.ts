@@ -23,6 +23,7 @@ const faultVerbs: Readonly<Record<string, readonly string[]>> = {
   pause: ['pause'],
   'cut the power of': ['power-off'],
   'set the clock of': ['bump-clock'],
+  'set the clocks of': ['bump-clock'],
   'make the clock of': ['bump-clock'],
 };
 const healVerbs: Readonly<Record<string, readonly string[]>> = {

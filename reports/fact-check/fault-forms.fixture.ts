@@ -18,7 +18,9 @@ import {
 interface Outcome {
   readonly status: string;
   readonly evidence: {
-    readonly nodes?: Readonly<Record<string, { readonly status: string; readonly now?: string }>>;
+    readonly nodes?: Readonly<
+      Record<string, { readonly status: string; readonly now?: string; readonly byMs?: number }>
+    >;
     readonly grudge?: Readonly<Record<string, readonly string[]>>;
     readonly note?: string;
     readonly replaces?: boolean;
@@ -197,9 +199,13 @@ const targets = pattern(
       const affected = Object.entries(nodes ?? {}).flatMap(([node, { status }]) =>
         status === 'applied' ? [node] : [],
       );
-      return nodes === undefined
-        ? text === note
-        : text?.split(', ').toSorted().join() === affected.toSorted().join();
+      if (nodes === undefined) return text === note;
+      const [, names = text, seconds] = /^(.*) back by (\d+) s$/.exec(text ?? '') ?? [];
+      const byMs = seconds === undefined ? undefined : -1000 * Number(seconds);
+      return (
+        names?.split(', ').toSorted().join() === affected.toSorted().join() &&
+        affected.every((node) => nodes[node]?.byMs === byMs)
+      );
     },
 );
 
@@ -274,22 +280,34 @@ const premises: Readonly<Record<string, State>> = {
   'answered after its restart before it had caught up': 'was down',
 };
 
+const nodeName = pattern(/n\d+/, ([node]) => node);
+
 export const guesses: readonly Form[] = [
-  form`${pattern(/n\d+/, ([node]) => node)} may have ${oneOf(...Object.keys(premises))}`(
-    (evidence, node, guess) => {
-      const { shown, culprit } = evidence;
-      const isAboutWrite = guess.startsWith('acknowledged');
-      const isAcknowledged = (call: RecordedCall): boolean =>
-        isOk(call) && call !== culprit && (call.f === 'delete') === guess.includes('the delete');
-      const answered = shown.some(
-        (call) => call.node === node && (isAboutWrite ? isAcknowledged(call) : call === culprit),
-      );
+  form`${nodeName} may have ${oneOf(...Object.keys(premises))}`((evidence, node, guess) => {
+    const { shown, culprit } = evidence;
+    const isAboutWrite = guess.startsWith('acknowledged');
+    const isAcknowledged = (call: RecordedCall): boolean =>
+      isOk(call) && call !== culprit && (call.f === 'delete') === guess.includes('the delete');
+    const answered = shown.some(
+      (call) => call.node === node && (isAboutWrite ? isAcknowledged(call) : call === culprit),
+    );
+    return (
+      answered &&
+      periodsOf(evidence, node, premises[guess] as State).some(
+        ({ injection }) =>
+          injection.start < culprit.end && (!guess.includes('synced') || injection.f === 'power-off'),
+      )
+    );
+  }),
+  form`${nodeName} may have considered ${nodeName}'s lease expired, because its own clock was skewed`(
+    (evidence, skewed, stale) => {
+      const wasIn = (node: string, state: State): boolean =>
+        periodsOf(evidence, node, state).some(({ injection }) => injection.start < evidence.culprit.end);
       return (
-        answered &&
-        periodsOf(evidence, node, premises[guess] as State).some(
-          ({ injection }) =>
-            injection.start < culprit.end && (!guess.includes('synced') || injection.f === 'power-off'),
-        )
+        stale === evidence.culprit.node &&
+        skewed !== stale &&
+        wasIn(stale, 'was cut off from the majority') &&
+        wasIn(skewed, 'had a skewed clock')
       );
     },
   ),

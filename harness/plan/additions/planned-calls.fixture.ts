@@ -42,7 +42,12 @@ const partition: Partial<Fault> = {
   recovery: none,
   failover: (timeoutMs) =>
     failover(
-      { cut: (tried) => (tried.length === 0 ? cut : undefined), heal, isolated: () => ['n1'] },
+      {
+        cut: (tried) => (tried.length === 0 ? cut : undefined),
+        heal,
+        isolated: () => ['n1'],
+        times: { tookMs: 0 },
+      },
       timeoutMs,
     ),
 };
