@@ -32,6 +32,18 @@ describe('the first failover', () => {
   });
 });
 
+it.each<[Partial<TestConfig>, boolean]>([
+  [{}, true],
+  [{ nemesis: ['pause'] }, true],
+  [{ nemesis: ['kill'] }, false],
+  [{ nemesis: ['storm', 'partition'] }, false],
+  [{ nodes: 2 }, false],
+  [{ opTimeoutMs: 1_000 }, false],
+  [{ workload: 'actions' }, false],
+])('a test with %j has early timeouts: %s', (config, isAdded) => {
+  expect(planWith(withActions, config).summary.additions.includes('early-timeouts')).toBe(isAdded);
+});
+
 describe('the whole test', () => {
   const test = { workload: 'register', nemesis: ['partition'], timeLimitMs: 10_000 };
   const ofEveryStore = [

@@ -4,6 +4,7 @@ import { actions } from '../../../checkers/actions/steps.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
 import type { AdditionName, PlannedAdditions } from '../../facts/additions.ts';
 import { hasConsensusChecks } from '../../facts/raft-roles.ts';
+import { stormFault } from '../../facts/storm-conditions.ts';
 import type { ResolvedConfig, TestConfig } from '../config/test-config.ts';
 
 export interface Test extends Pick<TestPlan, 'system' | 'environment' | 'workload' | 'faults'> {
@@ -24,6 +25,8 @@ export interface Addition {
 }
 
 const silencingFaults = ['partition', 'pause', 'freeze'];
+/** Such a timeout frees clients soon enough. Campaigns measure a store with it, and scale their trials to the result. */
+const maxShortTimeoutMs = 1_000;
 
 const isSimulatedStore = ({ environment }: Test): boolean => environment.simulatesController === true;
 const canDelete = ({ system, workload }: Test): boolean =>
@@ -51,7 +54,10 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
       'shorter timeouts for a few stuck calls, so that both sides of a partition or pause get reads and writes',
     needs: (test) =>
       test.hasQuorum &&
+      test.config.opTimeoutMs > maxShortTimeoutMs &&
       test.faults.some((fault) => silencingFaults.includes(fault)) &&
+      // A storm paces its clients itself, and most of its cuts are shorter than an election.
+      !test.faults.includes(stormFault) &&
       test.workload.progressCalls !== undefined &&
       test.config.workload !== actions,
   },

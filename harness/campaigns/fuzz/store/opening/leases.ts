@@ -12,6 +12,8 @@ import { briefMs, lengthOf, type Script, type Step, strike } from './parts.ts';
 const callsPerElection = 100;
 const maxRate = 100;
 const maxRounds = 3;
+/** Long enough to get early timeouts, which keep a writer ready for the successor. */
+const opTimeoutMs = 1_500;
 
 export function leases(search: OpeningSearch): Script {
   const cut = search.roles.length < 2 ? firstAim(search, ['partition'], atLeader) : undefined;
@@ -26,7 +28,7 @@ export function leases(search: OpeningSearch): Script {
   const expiry = whileCut(skew(search, maxJumpMs));
   const rate = Math.min(maxRate, Math.ceil((1_000 * callsPerElection) / electionMsOf(search)));
   // With a load of its own, it shares its cluster with no other part, whose deadlines the skew would extend.
-  return { steps: [...rounds.flat(), ...expiry], workloads: ['register', 'kv'], load: { rate } };
+  return { steps: [...rounds.flat(), ...expiry], workloads: ['register', 'kv'], load: { rate }, opTimeoutMs };
 }
 
 /** The writes after the reset show whether a timestamp from the future outranks them. */
