@@ -193,14 +193,13 @@ const resetClock = (): string => 'reset the clocks';
 
 const bumpClock: Describe = (who, evidence, nodes) => {
   const byAmount = groupBy(nodes, (node) => evidence.nodes?.[node]?.byMs);
-  const jumps = [...byAmount].map(
-    ([byMs = 0, skewed]) =>
-      `${list(skewed)} ${byMs < 0 ? 'back' : 'forward'} by ${durationText(Math.abs(byMs) * nanosPerMs)}`,
-  );
+  const jumps = [...byAmount].map(([byMs = 0, skewed]) => {
+    const clocks = `the ${skewed.length === 1 ? 'clock' : 'clocks'} of ${list(skewed)}`;
+    return `${clocks} ${byMs < 0 ? 'back' : 'forward'} by ${durationText(Math.abs(byMs) * nanosPerMs)}`;
+  });
   const isKnown = jumps.length > 0 && !byAmount.has(undefined);
-  const clocks = byAmount.size < nodes.length ? 'clocks' : 'clock';
   return {
-    harm: isKnown ? `set the ${clocks} of ${jumps.join(' and that of ')}` : `make the clock of ${who} jump`,
+    harm: isKnown ? `set ${jumps.join(' and ')}` : `make the clock of ${who} jump`,
     heal: resetClock,
   };
 };
