@@ -47,3 +47,20 @@ describe('a lease on the wall clock', { timeout: 400_000 }, () => {
     expect(exitCode).toBe(exitCodes.valid);
   });
 });
+
+it.each([
+  ['', ['fail', 'invoke']],
+  [' --without early-timeouts', []],
+])(
+  'a reader at a paused leader times out early, and is marked from then on%s',
+  async (flags, types) => {
+    await run(`--nemesis pause --fault-calls [[1600,"pause","leader"]] --seed 1${flags}`);
+    const history = await readFile(join(place.path, 'faultline-runs/latest/history.jsonl'), 'utf8');
+    const marked = history
+      .split('\n')
+      .flatMap((line) => (line.includes('early-timeout') ? JSON.parse(line) : []));
+    const reads = marked.filter(({ f, type }) => f === 'read' && type !== 'ok');
+    expect([...new Set(reads.map(({ type }) => type))]).toEqual(types);
+  },
+  400_000,
+);
