@@ -68,7 +68,7 @@ export function awaitingWrites(options: WaitOptions, sizeSearch?: SizeSearch): W
 }
 
 function stateAfter(state: State, op: Op, { nodes, writes }: WaitOptions): State {
-  if (op.process === 'nemesis') return isClockCall(op) ? state : { ...state, cutOff: cutOffBy(op, nodes) };
+  if (op.process === 'nemesis') return isClockJump(op) ? state : { ...state, cutOff: cutOffBy(op, nodes) };
   const updated = { ...state, sizeSearch: state.sizeSearch && searchAfter(state.sizeSearch, op) };
   return { ...updated, wait: state.wait && waitAfter(state.wait, op, updated, writes) };
 }
@@ -88,7 +88,7 @@ function waitAfter(wait: Wait, op: Op, { cutOff, sizeSearch }: State, writes: re
 }
 
 /** A skew during a partition neither ends it, nor begins another wait. */
-export function isClockCall({ f }: Op): boolean {
+export function isClockJump({ f }: Op): boolean {
   return f === 'bump-clock' || f === 'reset-clock';
 }
 
