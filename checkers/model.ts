@@ -75,6 +75,12 @@ export interface Model<State> {
    */
   readsFailure?(call: Call, error: OpError | undefined): boolean;
   /**
+   * Those calls change nothing, and are checked only once the rest is linearizable. The rest has faster algorithms, and a stale
+   * read would make a correct refusal look wrong.
+   * @internal
+   */
+  readonly checksFailuresLast?: boolean | undefined;
+  /**
    * Whether the value in a completion may only repeat the value of the call instead of answering it, as Jepsen and
    * this harness record it. Absent: the model does not expect an answer from calls with a value.
    */

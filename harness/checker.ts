@@ -35,7 +35,11 @@ export { list, listType } from '../checkers/objects/list/list-model.ts';
 export { fencedLock, fencedLockType, mutex, mutexType } from '../checkers/objects/lock/lock-model.ts';
 export { map as mapModel, mapType } from '../checkers/objects/map/map-model.ts';
 export { queue, queueType } from '../checkers/objects/queue/queue-model.ts';
-export { casRegister, strictCasRegister } from '../checkers/objects/register/cas-register-model.ts';
+export {
+  casRegister,
+  strictCasRegister,
+  weakCasRegister,
+} from '../checkers/objects/register/cas-register-model.ts';
 export { register } from '../checkers/objects/register/register-model.ts';
 export { revisionRegister } from '../checkers/objects/register/revision-register-model.ts';
 export {

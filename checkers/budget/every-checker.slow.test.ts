@@ -44,6 +44,7 @@ const upTo = (last: number): number[] =>
 const modelRounds: Readonly<Record<string, Round>> = {
   register,
   'cas-register': register,
+  'weak-cas-register': register,
   'strict-cas-register': register,
   'versioned-register': versioned,
   'revision-register': versioned,

@@ -12,6 +12,7 @@ export type ObjectKind = 'register' | 'set' | 'list';
 const kindOfModel: Readonly<Record<string, ObjectKind>> = {
   register: 'register',
   'cas-register': 'register',
+  'weak-cas-register': 'register',
   'strict-cas-register': 'register',
   set: 'set',
   list: 'list',

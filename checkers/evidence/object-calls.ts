@@ -42,6 +42,7 @@ const element = (_f: string, argument: Json | undefined): Parts => [registerKey(
 const table = {
   register,
   'cas-register': register,
+  'weak-cas-register': register,
   'strict-cas-register': register,
   'versioned-register': versionedRegister,
   'revision-register': versionedRegister,

@@ -45,6 +45,8 @@ export function fromAnyState<State>(model: Model<State>): Model<unknown> | undef
       return forbids === undefined ? (needs ?? { state: model.init() }) : undefined;
     }),
     refuses: (call, answer) => model.refuses?.(call, answer),
+    readsFailure: (call, error) => model.readsFailure?.(call, error) === true,
+    checksFailuresLast: model.checksFailuresLast,
     fromAnyState: () => any,
     instead: (operations) =>
       initialStates(model, operations).map((initial) => ({

@@ -4,9 +4,15 @@
 import type { Budget, CheckResult } from '../checker.ts';
 import { modelGuard, stuckModelText } from '../custom-model/model-guard.ts';
 import type { History } from '../history/history.ts';
-import { areExplained, withoutUnnamedStaleReads, withUnsearchedRest } from '../known-violations.ts';
+import {
+  areExplained,
+  isExplained,
+  withoutUnnamedStaleReads,
+  withUnsearchedRest,
+} from '../known-violations.ts';
 import type { Model } from '../model.ts';
 import { algorithmNames } from './check-subhistory.ts';
+import type { Hidden } from './explain/behind-known.ts';
 import { withoutNilReads } from './explain/nil-reads.ts';
 import { checkInThisThread, KeyQueue, type Verdict } from './key-queue.ts';
 import { type Partition, partition } from './partition.ts';
@@ -70,7 +76,7 @@ export async function check<State>(
     ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumptionModel)
     : { counterexamples: [] };
   const hidden = areExplained(counterexamples, known)
-    ? await (await import('./explain/behind-known.ts')).violationBehind(known, history, verdicts, budget)
+    ? await lookBehindKnown(history, model, verdicts, budget, options)
     : undefined;
   const shown = hidden === 'nothing' ? withoutUnnamedStaleReads(counterexamples, known) : counterexamples;
   const summarized = summarize({
@@ -87,6 +93,27 @@ export async function check<State>(
     : result;
 }
 
+/** Reads are ignored while refusals are checked, since a stale one would make a correct refusal look wrong. */
+async function lookBehindKnown<State>(
+  history: History,
+  model: Model<State>,
+  verdicts: readonly Verdict<State>[],
+  budget: Budget,
+  options: CheckOptions,
+): Promise<Hidden> {
+  const { known = [] } = options;
+  const { violationBehind } = await import('./explain/behind-known.ts');
+  const hidden = await violationBehind(known, history, verdicts, budget);
+  if (hidden !== 'nothing' || !model.checksFailuresLast || isExplained({ shape: 'failed-cas' }, known))
+    return hidden;
+  const reads = history.opsWhere(({ type, f }) => type === 'ok' && f === 'read').map(({ index }) => index);
+  const withoutReads = history.withOutcomes(reads, 'info');
+  const withRefusals = withoutReads.readingFailures(model);
+  if (withRefusals === withoutReads) return hidden;
+  const checked = await checkEachKey(withRefusals, model, budget, options);
+  return 'refusal' in checked ? hidden : violationBehind(known, withoutReads, checked.verdicts, budget);
+}
+
 const splitNote =
   'the history was split by key (set keyed: false in the model if a call affects other keys, or keyed: true if none does)';
 
@@ -98,11 +125,7 @@ export async function isLinearizable(
   options: Pick<CheckOptions, 'nilReads'>,
 ): Promise<boolean> {
   const checked = await checkKeys(history, model, budget, options);
-  return (
-    !('refusal' in checked) &&
-    checked.succeeded &&
-    checked.verdicts.every(({ decision }) => decision.validity === 'valid')
-  );
+  return isEachKeyValid(checked) && checked.succeeded;
 }
 
 type CheckedKeys<State> = Omit<Partition<State>, 'subhistories'> & {
@@ -110,13 +133,33 @@ type CheckedKeys<State> = Omit<Partition<State>, 'subhistories'> & {
   readonly threads: number;
 };
 
+type KeyOptions = Pick<CheckOptions, 'nilReads' | 'algorithm' | 'threads'>;
+type KeyOutcome<State> = CheckedKeys<State> | { readonly refusal: string };
+
+function isEachKeyValid<State>(checked: KeyOutcome<State>): checked is CheckedKeys<State> {
+  return !('refusal' in checked) && checked.verdicts.every(({ decision }) => decision.validity === 'valid');
+}
+
 async function checkKeys<State>(
   history: History,
   model: Model<State>,
   budget: Budget,
-  { nilReads, algorithm, threads: allowed }: Pick<CheckOptions, 'nilReads' | 'algorithm' | 'threads'>,
-): Promise<CheckedKeys<State> | { readonly refusal: string }> {
-  const recorded = history.readingFailures(model);
+  options: KeyOptions,
+): Promise<KeyOutcome<State>> {
+  const withFailures = history.readingFailures(model);
+  if (model.checksFailuresLast && withFailures !== history) {
+    const checked = await checkEachKey(history, model, budget, options);
+    if (!isEachKeyValid(checked)) return checked;
+  }
+  return checkEachKey(withFailures, model, budget, options);
+}
+
+async function checkEachKey<State>(
+  recorded: History,
+  model: Model<State>,
+  budget: Budget,
+  { nilReads, algorithm, threads: allowed }: KeyOptions,
+): Promise<KeyOutcome<State>> {
   const known = nilReads === 'unknown' ? withoutNilReads(recorded) : recorded;
   const guard = modelGuard(model, budget);
   const partitioned = guard(() =>

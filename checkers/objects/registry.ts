@@ -9,7 +9,7 @@ import { list } from './list/list-model.ts';
 import { fencedLock, mutex } from './lock/lock-model.ts';
 import { map } from './map/map-model.ts';
 import { queue } from './queue/queue-model.ts';
-import { casRegister, strictCasRegister } from './register/cas-register-model.ts';
+import { casRegister, strictCasRegister, weakCasRegister } from './register/cas-register-model.ts';
 import { register } from './register/register-model.ts';
 import { revisionRegister } from './register/revision-register-model.ts';
 import { versionedRegister } from './register/versioned-register-model.ts';
@@ -44,9 +44,16 @@ export const models: readonly ModelEntry[] = [
     makeFromUnknown: () => fromAnyState(casRegister()) as Model<unknown>,
   },
   {
+    name: 'weak-cas-register',
+    description: 'a cas-register whose cas may return false although the value matches',
+    make: weakCasRegister,
+    makeFromUnknown: () => fromAnyState(weakCasRegister()) as Model<unknown>,
+  },
+  {
     name: 'strict-cas-register',
-    description: 'a cas-register in which a failed cas [from, to] also proves that the value was not "from"',
+    description: 'a cas-register in which a cas that failed without an error counts as returning false',
     make: strictCasRegister,
+    makeFromUnknown: () => fromAnyState(strictCasRegister()) as Model<unknown>,
   },
   {
     name: 'versioned-register',

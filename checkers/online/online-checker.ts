@@ -130,7 +130,9 @@ export class OnlineChecker<State> implements LiveChecker {
     keyState.unchecked = 0;
     this.#unchecked.delete(keyState);
     const { key, ops, cut } = keyState;
-    const recorded = History.of(ops).readingFailures(this.#model);
+    const plain = History.of(ops);
+    // The final check has those.
+    const recorded = this.#model.checksFailuresLast ? plain : plain.readingFailures(this.#model);
     const history = this.#model.readsFields === true ? recorded.withFields() : recorded;
     const limits = { budget: budget({}), configurations: this.#options.configurations };
     if (cut !== undefined) {

@@ -145,7 +145,7 @@ function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): 
     ...(store.leaderless && { leaderless: true }),
     ...(store.raft === true && { raft: true }),
     ...((store.availableWithMajority ?? store.raft) === true && { availableWithMajority: true }),
-    ...(store.strictCas && { strictCas: true }),
+    ...(store.strictCas === false && { hasWeakCas: true }),
     ...(store.protoFiles && {
       protoFiles: store.protoFiles.map((file) => resolve(directory, file)),
     }),

@@ -140,7 +140,7 @@ export interface Store<Connection = StoreNode> {
    * nodes are down or cut off. Default: `true` with `raft: true`.
    */
   readonly availableWithMajority?: boolean;
-  /** Set if `cas` returns `false` only when the value differs, so that any other refusal is a violation. */
+  /** `false` lets `cas` return `false` although the value matches, as one that is built on versions may. Default: `true`. */
   readonly strictCas?: boolean;
   /** `false` blocks every route out of the run's network in Docker, so that nodes reach only each other. Default: `true`. */
   readonly egress?: boolean;

@@ -106,6 +106,21 @@ it.each([
 });
 
 it.each([
+  [1, { value: false }, '', 'INVALID: spurious cas failure'],
+  [1, { value: false }, '--initial unknown', 'INVALID'],
+  [3, { value: false }, '', 'VALID'],
+  [1, { value: false }, '--model weak-cas-register', 'VALID'],
+  [1, { type: 'fail' }, '', 'VALID'],
+  [1, { type: 'fail', error: 'version conflict' }, '', 'VALID'],
+])(
+  'a cas from %i while the value is 1, which ends with %j, is with %j %s',
+  async (from, end, flags, verdict) => {
+    const text = jsonLines(['write', 1], ['cas', [from, 2], _, end], read(1));
+    expect(await checkText(text, flags)).toMatch(new RegExp(`^${verdict}`));
+  },
+);
+
+it.each([
   ['no messages before the timeout', 'UNKNOWN'],
   ['empty response', 'VALID'],
   ['timeout', 'VALID'],

@@ -35,8 +35,8 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted>, Syste
   closeConnections?(): void;
   /** Tells its clients that a list or an object is not a register's value. Otherwise they learn that only from the first write. */
   expectSingleValues?(): void;
-  /** A `cas` is refused only if the value differs. */
-  readonly strictCas?: true;
+  /** A `cas` may be refused although the value matches. */
+  readonly hasWeakCas?: true;
   /** It asks for deletes in the register workload. A call `delete` in `objects` does not, since a custom workload may be its only user. */
   readonly deletesRegisters?: true;
   /** Its registers also hold ASCII strings of up to this size. */

@@ -21,8 +21,6 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   readonly declaresRaft?: true;
   /** The system is built in or bundled, and is held to Raft's rules as far as its messages can be read. */
   readonly isKnownRaft?: true;
-  /** The adapter declares that a `cas` is refused only if the value differs. */
-  readonly strictCas?: true;
   /** The adapter declares that no node ever takes over from the primary. */
   readonly hasFixedPrimary?: true;
   /** Present if the test can show a failover: how long its first one waits, or 0 if it begins with none. */

@@ -29,7 +29,13 @@ import { planAdditions, type Test } from './additions/table.ts';
 import { allowing, isRunKind } from './checks/allow-findings.ts';
 import { costLimitsOf } from './checks/cost-limits.ts';
 import { requireLevel } from './checks/require-level.ts';
-import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './checks/workload-checker.ts';
+import {
+  checkerOf,
+  checkerSpecOf,
+  liveCheckerOf,
+  modelText,
+  withDeclaredCas,
+} from './checks/workload-checker.ts';
 import {
   nemesisIntervalMsOf,
   planSettings,
@@ -105,7 +111,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   };
   const added = planAdditions(test);
   const recovery = recoveryOf(test);
-  const spec = requiredChecker(checkerSpecOf(workload), config);
+  const spec = requiredChecker(withDeclaredCas(checkerSpecOf(workload), system), config);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
   const failoverTimeoutMs = adds(added, 'failover') ? failoverTimeoutOf(config) : 0;
@@ -169,16 +175,12 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
 /** What the system claims about its nodes. */
 function claimsOf(
   test: Parameters<typeof stateLossesOf>[0],
-): Pick<
-  PlanSummary,
-  'strictCas' | 'hasFixedPrimary' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority'
-> {
+): Pick<PlanSummary, 'hasFixedPrimary' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority'> {
   const available = rolesOf(test.system, test.nodes).flatMap(({ system, nodes }) =>
     system.availableWithMajority ? nodes : [],
   );
   return {
     ...(available.length > 0 && { nodesAvailableWithMajority: available }),
-    ...(test.system.strictCas && { strictCas: true }),
     ...(test.system.hasFixedPrimary && { hasFixedPrimary: true }),
     ...stateLossesOf(test),
   };

@@ -23,6 +23,15 @@ it('fills in what the first versions did not record', () => {
 });
 
 it.each([
+  [{}, 'weak-cas-register'],
+  [{ strictCas: true }, 'cas-register'],
+])('a run of registers with %j keeps its meaning as a %s', (declared, model) => {
+  const checker = { checker: 'linearizable', model: 'cas-register' };
+  const run = migrated({ plan: { model: 'cas-register', checker, ...declared } });
+  expect(run).toMatchObject({ plan: { model, checker: { model } } });
+});
+
+it.each([
   ['0.4.0', {}, { actions: null, liveness: { ...stall, excused: [] }, nodes: null, costs: null }],
   ['0.8.0', { isPinned: true }, { liveness: { ...stall, excused: [] }, nodes: null }],
   ['0.10.0', {}, { costs: null }],

@@ -44,14 +44,22 @@ function migratePlan(stored: Members): Members {
     'marksAddedCalls',
     'scheduleDropsDeletes',
     'misspelledFields',
+    'strictCas',
   );
-  return update(withFirstStart({ additions: [], goals: [], ...plan }), {
+  return update(withFirstStart({ additions: [], goals: [], ...plan, ...casModelOf(stored) }), {
     additions: migrateAdditions,
     turnedOff: migrateAdditions,
     checker: (checker) => ifObject(checker, (spec) => omit(spec, 'excuse', 'mayStayDown', 'onEveryNode')),
     config: (config) => ifObject(config, migrateConfig),
     command: (command) => (typeof command === 'string' ? savedCommand(command) : command),
   });
+}
+
+/** Up to 0.10.0, `cas-register` ignored a cas that returned false, unless the adapter had `strictCas`. The built-in register reports what it found. */
+function casModelOf({ checker, model, strictCas, system }: Members): Members {
+  if (model !== 'cas-register' || strictCas === true || membersOf(system)['name'] === 'register') return {};
+  const weak = { model: 'weak-cas-register' };
+  return { ...weak, ...(checker !== undefined && { checker: { ...membersOf(checker), ...weak } }) };
 }
 
 /** The single key of `witness-key` was too little for what the checks of `write-once-keys` expect. */

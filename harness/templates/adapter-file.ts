@@ -36,8 +36,6 @@ const registerFunctions = `  // read returns the value, or null if the key is ab
   // cas is optional, and returns whether it swapped.
   cas: ({ url }, key, from, to, signal) =>
     request(url, { f: 'cas', key, value: [from, to] }, signal),
-  // false must mean that the value differed: any other refusal is a violation.
-  strictCas: true,
   // delete is optional. With it, Faultline checks that deleted keys stay deleted.
   delete: ({ url }, key, signal) => request(url, { f: 'delete', key }, signal),
 ${maxValueBytes}`;

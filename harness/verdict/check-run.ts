@@ -37,7 +37,6 @@ import { judgeLogs } from './checks/judge-logs.ts';
 import { judgeMajority } from './checks/judge-majority.ts';
 import { withRecordedRecovery } from './checks/recorded-recovery.ts';
 import { judgeRecovery, type Recovery } from './checks/recovery.ts';
-import { listedRefusals, refusalChecker, refusedCasCheck } from './checks/refused-cas.ts';
 import { withActivity } from './checks/stall-activity.ts';
 import type { JudgedRun } from './excuses/excuse.ts';
 import {
@@ -141,11 +140,6 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
         : judge(each)),
     );
   const workloadResult = judgements[0]?.result;
-  const ofRefusals = refusalChecker(plan, history, workloadResult, checks.knownViolations ?? []);
-  const refusals = ofRefusals && withIgnoredStatusFirst(await check(ofRefusals), history);
-  // The workload's own check has counted the operations, so a valid result adds nothing.
-  if (plan.strictCas && refusals && refusals.validity !== 'valid')
-    judgements.push(asOneCheck(refusedCasCheck, refusals, checked));
   const crashes = crashesOf(run);
   const nodes = nodesOf(history, { ...checks, exits: crashes });
   const ofNodes = [recovery.stall ?? caveatOnNodes(history, recovery), recovery.nodes];
@@ -186,7 +180,6 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const result = addUpJudgements(described, [
     ...(raft.events ?? []),
     ...staleTermWarnings(checks.raftFindings),
-    ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
     ...(idleReads.events ?? []),
     ...failover.events,

@@ -79,6 +79,7 @@ function lock(isToken: (result: Json) => boolean): readonly CallReader[] {
 const readers: Readonly<Record<string, readonly CallReader[]>> = {
   register,
   'cas-register': register,
+  'weak-cas-register': register,
   'strict-cas-register': register,
   'versioned-register': versionedRegister,
   'revision-register': versionedRegister,

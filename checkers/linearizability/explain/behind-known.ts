@@ -14,7 +14,7 @@ import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { explain } from './explain.ts';
 import { isRead } from './nil-reads.ts';
 
-type Hidden = Counterexample | 'nothing' | 'undecided';
+export type Hidden = Counterexample | 'nothing' | 'undecided';
 
 /** The first violation that is neither of a `known` kind nor a symptom of one. */
 export async function violationBehind<State>(

@@ -260,6 +260,7 @@ function list(dice: Dice): SimulatedObject {
 export const simulatedObjects: Readonly<Record<string, Make>> = {
   register: registerWith(['read', 'write']),
   'cas-register': registerWith(['read', 'write', 'cas']),
+  'weak-cas-register': registerWith(['read', 'write', 'cas']),
   'strict-cas-register': strictRegister,
   'versioned-register': versionedRegister,
   'revision-register': (dice) => versionedRegister(dice, () => 1 + dice.below(3)),

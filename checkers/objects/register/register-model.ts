@@ -21,7 +21,7 @@ export function register(initial?: Json): Model<RegisterState> {
 
 /** `make` is exported by `module`. */
 export function registerModel(
-  own: Required<Pick<Model<RegisterState>, 'name' | 'refuses'>>,
+  own: Partial<Model<RegisterState>> & Pick<Model<RegisterState>, 'name'>,
   make: (initial?: Json) => Model<RegisterState>,
   module: string,
   initial: Json | undefined,

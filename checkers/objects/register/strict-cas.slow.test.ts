@@ -16,7 +16,7 @@ import { historyOf, scripted } from '../../linearizability/testing/history-scrip
 import { randomNumbers } from '../../linearizability/testing/random-history.fixture.ts';
 import { failure } from '../../linearizability/testing/small-histories.fixture.ts';
 import type { Model } from '../../model.ts';
-import { casRegister, strictCasRegister } from './cas-register-model.ts';
+import { strictCasRegister, weakCasRegister } from './cas-register-model.ts';
 import { failingCas, isFailed, strict } from './failing-cas.fixture.ts';
 
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 130_000_000);
@@ -35,8 +35,8 @@ async function counterexample(script: string, initial?: number): Promise<Counter
 const golden = '0 invoke cas [0,1]\n0 fail cas [0,1] unmatched\n0 invoke read\n0 ok read 0';
 
 describe('a failed cas without a reported value', () => {
-  it('proves nothing for a cas-register, and a violation for a strict one if the value was the expected one', async () => {
-    expect((await check(scripted(golden), casRegister(0), unlimited)).validity).toBe('valid');
+  it('proves nothing for a weak-cas-register, and a violation for a strict one if the value was the expected one', async () => {
+    expect((await check(scripted(golden), weakCasRegister(0), unlimited)).validity).toBe('valid');
     const found = await counterexample(golden, 0);
     expect(found.shape).toBe('failed-cas');
     expect(found.sentence).toBe(

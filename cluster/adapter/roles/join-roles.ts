@@ -66,7 +66,7 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
         systemOf(node).openKeptClient?.(node, signal, object) ??
         systemOf(node).openClient(node, signal, object),
     }),
-    ...(front.strictCas && { strictCas: true }),
+    ...(front.hasWeakCas && { hasWeakCas: true }),
     ...(front.rollsBack === true && { rollsBack: true }),
     ...(front.startClients && {
       async startClients(nodes, signal, object) {

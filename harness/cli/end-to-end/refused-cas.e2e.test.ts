@@ -6,7 +6,7 @@ import { runIn } from './tool-in-process.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 
 /** The values are in the adapter, so the server only has to listen. A stale read returns the key's previous value. */
-const adapter = (strictCas: boolean, refusesEvery: number, staleEvery = Infinity) => `
+const adapter = (isStrict: boolean, refusesEvery: number, staleEvery = Infinity) => `
   const [values, previous] = [new Map(), new Map()];
   let [matches, reads] = [0, 0];
   function write(node, key, value) {
@@ -16,7 +16,7 @@ const adapter = (strictCas: boolean, refusesEvery: number, staleEvery = Infinity
   const server = "require('net').createServer().listen(process.argv[1].split(':')[1])";
   export default {
     name: 'refusing',
-    strictCas: ${strictCas},
+    ${isStrict ? '' : 'strictCas: false,'}
     start: ({ listen }) => [process.execPath, '-e', server, listen.client],
     read: (node, key) => (++reads % ${staleEvery} === 0 && reads < 100 ? previous : values).get(key),
     write,
@@ -38,10 +38,10 @@ describe.skipIf(process.platform !== 'linux')('a refused cas', { timeout: 400_00
 
   it.each([
     ['is valid if the value differed', true, Infinity, /^VALID(?!.*spurious)/s, exitCodes.valid],
-    ['is listed if the value matched', false, 5, /^VALID.*spurious cas failure/s, exitCodes.valid],
-    ['is then a violation with strictCas', true, 5, /^INVALID: spurious cas failure/, exitCodes.violation],
-  ])('%s', async (_, strictCas, refusesEvery, verdict, code) => {
-    await place.writeAdapter(adapter(strictCas, refusesEvery));
+    ['may be spurious with strictCas: false', false, 5, /^VALID(?!.*spurious)/s, exitCodes.valid],
+    ['is a violation if the value matched', true, 5, /^INVALID: spurious cas failure/, exitCodes.violation],
+  ])('%s', async (_, isStrict, refusesEvery, verdict, code) => {
+    await place.writeAdapter(adapter(isStrict, refusesEvery));
     const { stdout, exitCode } = await place.simulate(`register --system ./adapter.mjs ${flags}`);
     expect(stdout).toMatch(verdict);
     expect(exitCode).toBe(code);
@@ -49,16 +49,13 @@ describe.skipIf(process.platform !== 'linux')('a refused cas', { timeout: 400_00
   });
 
   it.each([
-    ['is still checked behind known stale reads', 5, true],
-    ['is not blamed for a stale read', Infinity, false],
-  ])('%s', async (_, refusesEvery, isSpurious) => {
+    ['is still checked behind known stale reads', 5, 'spurious cas failure'],
+    ['is not blamed for a stale read', Infinity, 'stale read'],
+  ])('%s', async (_, refusesEvery, first) => {
     await place.writeAdapter(adapter(true, refusesEvery, 7));
     const known = '--continue-after ["stale-read","reads-backwards","reads-disagree"]';
     const test = await place.simulate(`register --system ./adapter.mjs ${flags} ${known}`);
     const check = await runIn(place.path, ['check', 'faultline-runs/latest']);
-    for (const { stdout } of [test, check]) {
-      expect(stdout).toContain('stale read');
-      expect(stdout.includes('spurious cas failure')).toBe(isSpurious);
-    }
+    for (const { stdout } of [test, check]) expect(stdout).toMatch(new RegExp(`^INVALID: ${first}`));
   });
 });

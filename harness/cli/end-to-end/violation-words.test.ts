@@ -80,7 +80,7 @@ describe('a value from before the recording', () => {
         [0, 'read', null, 0],
         [0, 'write', 4, 4],
       ],
-      'if the register held 0 before, use --initial 0 (',
+      'if the register held 0 before, use --initial 0 or --initial unknown (',
     ],
     [
       'counter',

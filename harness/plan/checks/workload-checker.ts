@@ -24,6 +24,15 @@ export function checkerSpecOf({ checker }: Workload): CheckerSpec | undefined {
   return checker.checker === 'custom' ? pinned(checker) : checker;
 }
 
+/** Weakens the model of registers for a system whose `cas` may be refused although the value matches. */
+export function withDeclaredCas(
+  spec: CheckerSpec | undefined,
+  { hasWeakCas }: System,
+): CheckerSpec | undefined {
+  const isWeakened = hasWeakCas && spec?.checker === 'linearizable' && spec.model === 'cas-register';
+  return isWeakened ? { ...spec, model: 'weak-cas-register' } : spec;
+}
+
 /** Throws UsageError for a model that does not exist. */
 export function checkerOf(
   { name, checker, finalGenerator }: Workload,

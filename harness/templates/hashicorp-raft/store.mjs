@@ -72,7 +72,6 @@ export default {
   },
   // Faultline checks Raft's rules on the messages between the nodes.
   raft: true,
-  strictCas: true,
   clientsFollowLeader: true,
   neverLogged: ['http: panic serving', 'DATA RACE'],
 

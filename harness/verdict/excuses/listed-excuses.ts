@@ -255,18 +255,6 @@ export const raftDoubt = {
   },
 } as const satisfies Excuse;
 
-export const refusedCas = {
-  id: 'refused-cas',
-  level: 'detail',
-  effect: 'valid',
-  text: {
-    what: 'A `cas` that returned `false` although the value matched',
-    nodes: 'A store without `strictCas: true`',
-    howLong: 'The whole run',
-    why: 'A `cas` that is built on versions may refuse after any concurrent change.',
-  },
-} as const satisfies Excuse;
-
 export const absentKeyError = {
   id: 'absent-key-error',
   level: 'warning',
@@ -368,7 +356,6 @@ export const listedExcuses = [
   unseenRaft,
   idleRaftRules,
   raftDoubt,
-  refusedCas,
   absentKeyError,
   unconnectedProgram,
   unreadSetting,
