@@ -38,14 +38,14 @@ export interface Goal {
 
 export const itemStatuses = ['met', 'violated', 'not-shown'] as const;
 
-/** `stall`: the system stopped serving, which proves no bug under the circumstances. */
+/** `stall`: the store did not start or stopped serving. It may be at fault, but the circumstances prove no bug. */
 export const obstacles = ['harness-failure', 'interrupted', 'stall'] as const;
 
 export interface ChecklistItem extends Goal {
   readonly status: (typeof itemStatuses)[number];
   /** What was seen, as a clause that can stand alone. */
   readonly detail: string;
-  /** What went wrong, if an item was not shown for another reason than bad luck. No other run makes up for it. */
+  /** What went wrong, unless the run only missed the goal. It outweighs what other runs have met. */
   readonly obstacle?: (typeof obstacles)[number];
   /** What a met item rests on. With a count of zero it fails nothing, but reports call it not checked. */
   readonly evidence?: ItemEvidence;
@@ -90,6 +90,11 @@ export function conclusionOf(items: Checklist): Conclusion {
   if (items.some(({ obstacle }) => obstacle === 'harness-failure')) return 'harness-failure';
   if (items.some(({ obstacle }) => obstacle === 'interrupted')) return 'interrupted';
   return items.length > 0 && items.every(({ status }) => status === 'met') ? 'valid' : 'unknown';
+}
+
+/** Whether the store is or may be at fault. Such a run is never retried, and no other run takes its place. */
+export function countsAgainstStore(items: Checklist = []): boolean {
+  return items.some(({ status, obstacle }) => status === 'violated' || obstacle === 'stall');
 }
 
 /** One item that leads to this conclusion, so that a list can stand in a larger one. */

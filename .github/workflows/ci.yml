@@ -95,4 +95,4 @@ jobs:
           mkdir project && cd project
           npm init --yes && npm install --save-dev ../faultline-*.tgz
           npx faultline init --ci github
-          npx faultline gate --budget 20m
+          npx faultline gate

@@ -148,7 +148,7 @@ const evidenceMembers = {
   /** `catch-up`: what it did before and after it reconnected the node. */
   restarted: restart,
   struck: restart,
-  /** `snapshot`: the nodes that it started after they had fallen behind. */
+  /** `snapshot`: the nodes that it started after they had fallen behind. A closing lap: the read-only nodes that it restarted. */
   started: nodes,
   /** `membership`: the leader that it cut off, the voters after the call, and the nodes that it added back. */
   isolated: text,

@@ -112,7 +112,7 @@ export interface Verdict extends VerdictSentence {
   readonly advice?: readonly string[];
 }
 
-/** A failure of the harness or its environment, never of the system under test. */
+/** A failure of the harness or its environment, or a node that did not start. */
 export interface HarnessProblem {
   readonly stage: string;
   readonly message: string;
@@ -121,6 +121,8 @@ export interface HarnessProblem {
   readonly log?: readonly string[];
   /** The fault that the environment turned out not to support. */
   readonly impossibleFault?: string;
+  /** The node's process ran, but exited or hung before it served, so the store may be at fault. */
+  readonly isFailedStart?: true;
 }
 
 export interface StageTiming {

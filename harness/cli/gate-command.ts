@@ -1,6 +1,7 @@
 // `faultline gate`: many runs, one verdict.
 
 import { rm } from 'node:fs/promises';
+import { countsAgainstStore } from '../../checkers/checklist.ts';
 import { readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
 import {
   type FuzzFlags,
@@ -12,7 +13,7 @@ import {
 import { whyTooFewTrials } from '../campaigns/fuzz/never-valid.ts';
 import { type PreparedCampaign, prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
 import { namedWorkloads } from '../campaigns/fuzz/store/searched-workloads.ts';
-import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
+import { type GateVerdict } from '../campaigns/gate/conclude-gate.ts';
 import type { Gate } from '../campaigns/gate/gate.ts';
 import { campaignDirectoryOf, printedGate, readGate } from '../campaigns/gate/gate-directory.ts';
 import { ignoredFlags, testWarnings, usesFlag } from '../campaigns/gate/gate-omissions.ts';
@@ -156,10 +157,7 @@ function report(
 /** A resumed gate keeps its plan, so nothing can stand in for the simulator. */
 async function withSimulator(earlier: Gate): Promise<Gate> {
   const { blockedBy: _, ...gate } = earlier;
-  const open = shardOf(gate).filter(
-    ({ name }) =>
-      (gate.results[name]?.attempts.at(-1)?.conclusion ?? 'harness-failure') === 'harness-failure',
-  );
+  const open = pendingTests(gate);
   return {
     ...gate,
     ...defined({ blockedBy: await simulateSomewhere(simulationsOf(open, pendingCampaign(gate))) }),
@@ -170,10 +168,10 @@ function commandOnLatest({ out }: GateArguments, ...words: readonly string[]): s
   return shellWords(['faultline', ...words, ...(out === defaults.out ? [] : ['--out', out])]);
 }
 
-/** The options of the campaign that the gate has yet to run. One without a definite verdict starts over. */
+/** The options of the campaign that the gate has yet to run. One that is not valid starts over, unless it counts against the store. */
 function pendingCampaign({ fuzz, campaign, shard }: Gate): FuzzOptions | undefined {
-  const conclusion = campaign?.verdict.conclusion;
-  if (fuzz === undefined || conclusion === 'valid' || conclusion === 'violation') return undefined;
+  const { conclusion, checklist } = campaign?.verdict ?? {};
+  if (fuzz === undefined || conclusion === 'valid' || countsAgainstStore(checklist)) return undefined;
   return { ...fuzzOptionsFromFlags(fuzz), ...(shard && { shard: `${shard.index}/${shard.count}` }) };
 }
 
@@ -205,7 +203,7 @@ async function earlierGate(
   const gate = await withCurrentAdditions(stored);
   // A killed gate has not recorded what its campaign found.
   const found = gate.campaign ?? (await readCampaign(campaignDirectoryOf(directory)).catch(() => undefined));
-  const known = found?.verdict.conclusion === 'violation' ? { ...gate, campaign: found } : gate;
+  const known = found && countsAgainstStore(found.verdict.checklist) ? { ...gate, campaign: found } : gate;
   if (pendingTests(known).length === 0 && pendingCampaign(known) === undefined)
     await refuseOutdatedPass(known);
   const resumed = withCampaignLimits(known, args);

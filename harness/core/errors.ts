@@ -39,6 +39,11 @@ export class ImpossibleFaultError extends EnvironmentError {
   }
 }
 
+/** A node's process ran, but exited or hung before it served. Either its command is wrong, or the store has a bug. */
+export class FailedStartError extends EnvironmentError {
+  override name = 'FailedStartError';
+}
+
 /** Used while an environment is starting. */
 export function throwIfAborted(signal: AbortSignal): void {
   if (signal.aborted)

@@ -33,7 +33,8 @@ function gateCommands({ lacksFuzzEntry, packageManager }: Project): {
 } {
   const gate = `${packageManagers[packageManager].faultline} gate`;
   return {
-    push: `${gate} --budget 20m${lacksFuzzEntry === true ? ' --fuzz 5m' : ''}`,
+    // A budget would give a slow runner a weaker gate.
+    push: `${gate}${lacksFuzzEntry === true ? ' --fuzz 5m' : ''}`,
     nightly: `${gate} --budget 45m --fuzz 30m --seeds random:20`,
   };
 }

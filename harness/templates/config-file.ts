@@ -98,7 +98,7 @@ function testMembers({ system, needsDocker, bundled }: GatedStore): string {
 }
 
 function fuzzEntry({ system, bundled, fixedNodes }: GatedStore): string {
-  if (system === undefined) return "  fuzz: { for: '5m', minTrials: 10 },";
+  if (system === undefined) return '  fuzz: { minTrials: 10 },';
   const members = bundled
     ? `minTrials: 3,
     workload: '${bundled.workload}',
@@ -108,7 +108,7 @@ function fuzzEntry({ system, bundled, fixedNodes }: GatedStore): string {
     // Only the simulator has all faults. Without one, here or in Docker, the gate is unknown.
     environment: 'sim',`;
   return `  fuzz: {
-    for: '5m',
+    // It takes five minutes, or as long as its opening needs. \`for: '20m'\` sets another length.
     ${members}${fixedNodes === undefined ? sizesMember : ''}
     // Remove this line once your store handles failed disk writes.
     except: ['disk-error', 'disk-full'],

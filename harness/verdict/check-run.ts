@@ -50,6 +50,7 @@ import {
 } from './judgement.ts';
 import { idleReplicas } from './notes/idle-replicas.ts';
 import { withKillsFirst } from './notes/kills-without-files.ts';
+import { operatorRestarts } from './notes/operator-restarts.ts';
 import { replicationGaps } from './notes/replication-gaps.ts';
 import { uncheckedFollowers } from './notes/unchecked-followers.ts';
 import { judgeRaft } from './raft/judge-raft.ts';
@@ -188,7 +189,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
       run,
       leaderLines.some(({ node }) => node !== undefined),
     ),
-    ...(failover.items.length === 0 ? replicationGaps(run) : []),
+    ...(failover.items.length === 0 ? replicationGaps(run, raft.judgement?.items) : []),
+    ...operatorRestarts(run),
     ...eventsOfControl(run, judgements),
     ...idleReplicas(run, recovery.behind),
     ...uncheckedFollowers(run, recovery.behind),

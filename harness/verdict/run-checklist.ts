@@ -17,6 +17,7 @@ import { asOneCheck } from './judgement.ts';
 export const completionGoal: Goal = { kind: 'run', name: 'completion' };
 /** A run with a mutant is never valid: it must detect the injected bug. */
 const mutantGoal: Goal = { kind: 'run', name: 'injected bug' };
+const startGoal: Goal = { kind: 'run', name: 'start' };
 export const harnessGoal: Goal = { kind: 'run', name: 'harness' };
 
 /** For runs that try out a mutant without having to catch it. */
@@ -56,6 +57,10 @@ function endingItems(ending: Ending): Checklist {
       const more = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
       return notShown(harnessGoal, `${problemText(problem)}${more}`, 'harness-failure');
     }),
+    ...problems
+      .slice(0, 1)
+      .filter(({ isFailedStart }) => isFailedStart)
+      .map((problem) => notShown(startGoal, problemText(problem), 'stall')),
     ...(plan?.mutant === undefined || isInvalid
       ? []
       : [notShown(mutantGoal, 'the injected bug was not detected')]),

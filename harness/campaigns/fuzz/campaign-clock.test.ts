@@ -1,7 +1,13 @@
 import { expect, it } from 'vitest';
 import { CampaignClock, type CampaignLimits, type Standing } from './campaign-clock.ts';
 
-const gate = { timeLimitMs: 60_000, budgetMs: Infinity, measuringMs: 20_000, isInGate: true };
+const gate = {
+  timeLimitMs: 60_000,
+  budgetMs: Infinity,
+  measuringMs: 20_000,
+  isInGate: true,
+  finishesOpening: false,
+};
 const lacking = { elapsedMs: 60_000, isUnknown: true, required: 10, decided: 6 };
 
 it.each<[string, Partial<CampaignLimits>, Partial<Standing>, string | undefined]>([
@@ -31,4 +37,13 @@ it('stops the running trials soon after the time is up, unless the verdict needs
     );
   };
   expect([10, 100, Infinity].map(stopsAt)).toEqual([65, 105, undefined]);
+});
+
+it.each<[string, Partial<CampaignLimits>, boolean]>([
+  ['nothing', { finishesOpening: true }, true],
+  ['a length that the user has set', {}, false],
+  ['a budget that is used up', { finishesOpening: true, budgetMs: 90_000 }, false],
+  ['a budget with time left', { finishesOpening: true, budgetMs: 110_000 }, true],
+])('knows whether the opening goes on under %s', (_, limits, goesOn) => {
+  expect(new CampaignClock({ ...gate, ...limits }).finishesOpening(100_000)).toBe(goesOn);
 });

@@ -1,5 +1,5 @@
-// Decides when a campaign's time is up. Only a campaign that would otherwise be unknown takes longer, so that its verdict does not
-// depend on the machine's speed. Pure.
+// Decides when a campaign's time is up. It takes longer only to finish its opening, or if it would otherwise be unknown, so that its verdict
+// does not depend on the machine's speed. Pure.
 
 import { formatDurationMs } from '../../plan/flags/duration.ts';
 
@@ -16,6 +16,8 @@ export interface CampaignLimits {
   /** How long it took to measure the store. */
   readonly measuringMs: number;
   readonly isInGate: boolean;
+  /** The user has not set the time limit. */
+  readonly finishesOpening: boolean;
 }
 
 export interface Standing {
@@ -36,6 +38,12 @@ export class CampaignClock {
   constructor(limits: CampaignLimits) {
     this.#limits = limits;
     this.limitMs = Math.min(limits.timeLimitMs, limits.budgetMs);
+  }
+
+  /** Whether a trial of the opening that starts now may outlast the time limit. A budget still ends the opening. */
+  finishesOpening(elapsedMs: number): boolean {
+    const { finishesOpening, timeLimitMs, budgetMs } = this.#limits;
+    return finishesOpening && Math.max(elapsedMs, timeLimitMs) < budgetMs;
   }
 
   /** When the time is up: why another trial starts nevertheless. Undefined if none does. */

@@ -61,6 +61,26 @@ describe('a campaign', () => {
     },
   );
 
+  it('needs a partition that it chose itself to take effect, unlike any other fault', () => {
+    const missing = (fault: string) => validTrial(1, { faults: ['kill', fault], unusedFaults: [fault] });
+    expect(campaignOf([missing('partition')]).verdict.sentence).toMatch(
+      /^UNKNOWN: .*partition never took effect; .*--except partition$/,
+    );
+    const later = validTrial(2, { faults: ['partition'] });
+    expect(campaignOf([missing('partition'), later]).verdict.conclusion).toBe('valid');
+    expect(campaignOf([missing('pause')]).verdict.conclusion).toBe('valid');
+    const shard = { plan: { ...plan, shard: { index: 1, count: 2 } } };
+    expect(campaignOf([missing('partition')], shard).verdict.conclusion).toBe('valid');
+  });
+
+  it.each([
+    ['partition', 'unknown'],
+    ['delay', 'valid'],
+  ])('is, if this machine cannot inject %s, %s', (name, conclusion) => {
+    const omissions = [{ level: 'warning', kind: 'fault', name, why: 'not possible here' } as const];
+    expect(campaignOf([validTrial(1)], { omissions }).verdict.conclusion).toBe(conclusion);
+  });
+
   it('needs each fault that the user named to take effect in some trial', () => {
     const partly = validTrial(1, { faults: ['kill', 'pause'], unusedFaults: ['pause'] });
     const named = {

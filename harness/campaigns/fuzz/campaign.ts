@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import {
+  addUp,
   type Checklist,
   type ChecklistItem,
   conclusionOf,
@@ -20,6 +21,7 @@ import { omissionShape } from '../runner/omission.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
 import { groupFindings } from './finding-groups.ts';
 import { missedOpeningShape } from './missed-opening.ts';
+import { missingPartition } from './missing-partition.ts';
 import { systemTimingShape } from './system-timing.ts';
 import { campaignPlanShape } from './trial-line.ts';
 
@@ -167,11 +169,13 @@ function campaignChecklist(campaign: Counted, shown: Checklist): Checklist {
   );
   // Another shard may draw what this one did not.
   const goals = plan.shard === undefined ? named : [];
+  const partition = missingPartition(campaign);
+  const items = partition === undefined ? wanted : addUp([...wanted, partition]);
   return [
     endingItem(campaign),
     ...missing.map((detail) => notShown({ kind: 'run', name: 'shards' }, detail)),
     trialCountItem(campaign),
-    ...fillIn(goals, wanted, ({ name }) => `${name} never took effect`),
+    ...fillIn(goals, items, ({ name }) => `${name} never took effect`),
   ];
 }
 

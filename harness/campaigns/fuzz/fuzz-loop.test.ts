@@ -30,6 +30,7 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly unopened?: readonly string[];
   readonly didNotStart?: boolean;
   readonly isNeverValid?: boolean;
+  readonly finishesOpening?: boolean;
 };
 
 /** By default, the seeds 1 to 8. Even seeds finish before the odd seed ahead of them. */
@@ -45,6 +46,7 @@ async function campaign(
     unopened = [],
     didNotStart = false,
     isNeverValid = false,
+    finishesOpening = false,
     ...changes
   }: Options = {},
 ) {
@@ -53,7 +55,7 @@ async function campaign(
   const fromCorpus: number[] = [];
   const timeUps: LeftOut[] = [];
   const unfinished: number[] = [];
-  const unsettled: number[] = [];
+  const withDeadline: number[] = [];
   const checked: number[] = [];
   const started: number[] = [];
   const deferrals: unknown[] = [];
@@ -61,7 +63,8 @@ async function campaign(
     seed,
     features: ['workload=register', `nemesis=${faultOf(seed)}`],
     faults: [faultOf(seed) ?? ''],
-    async run({ deferral }) {
+    async run({ deferral, deadline }) {
+      if (deadline !== undefined) withDeadline.push(seed);
       started.push(seed);
       deferrals.push(deferral);
       if (seed === interruptAt) interruption.abort();
@@ -98,9 +101,10 @@ async function campaign(
       signal: interruption.signal,
       observe: () => ({ ...unobserved, onChecked: ({ seed }) => void checked.push(seed) }),
       needsMore: () => timeUpAt !== undefined && !started.includes(timeUpAt),
+      deadline: new AbortController().signal,
+      finishesOpening: () => finishesOpening,
       withAcceptance: (line) => line,
       onInterrupted: async ({ line }) => void unfinished.push(line.seed),
-      onUnsettled: ({ seed }) => void unsettled.push(seed),
       onTimeUp: (left) => void timeUps.push(left),
       async record(_, line, isFromCorpus) {
         lines.push(line);
@@ -116,7 +120,7 @@ async function campaign(
     deferrals,
     checked,
     unfinished,
-    unsettled,
+    withDeadline,
     left: timeUps[0],
     seeds: lines.map(({ seed }) => seed),
   };
@@ -126,8 +130,7 @@ describe('a trial that stops in doubt', () => {
   const options = { opening: [101, 102, 103], doubtful: [101, 2], lastSeed: 3, jobs: 1 };
 
   it('runs again once the opening is over, and counts once', async () => {
-    const { started, seeds, lines, ended, unsettled } = await campaign(validTrial, options);
-    expect(unsettled).toEqual([]);
+    const { started, seeds, lines, ended } = await campaign(validTrial, options);
     expect(started).toEqual([101, 102, 103, 101, 1, 2, 2, 3]);
     expect([ended, seeds]).toEqual(['finished', [102, 103, 101, 1, 2, 3]]);
     expect(lines.at(-1)?.totalTrials).toBe(6);
@@ -151,18 +154,40 @@ describe('a trial that stops in doubt', () => {
 
   it('stays unsettled if the time is up, and another has found a violation', async () => {
     const late = { ...options, doubtful: [101, 102], timeLimitMs: -1, timeUpAt: 103 };
-    const { seeds, ended, unsettled } = await campaign(only([101], violation), late);
-    expect([ended, seeds, unsettled]).toEqual(['finished', [103, 101], [102]]);
+    const { seeds, ended } = await campaign(only([101], violation), late);
+    expect([ended, seeds]).toEqual(['finished', [103, 101]]);
     expect((await campaign(validTrial, late)).seeds).toEqual([103, 101, 102]);
   });
 
   it('keeps an interrupted campaign from having finished', async () => {
-    const { seeds, ended, unsettled } = await campaign(validTrial, {
+    const { seeds, ended } = await campaign(validTrial, {
       ...options,
       lastSeed: 0,
       interruptAt: 103,
     });
-    expect([ended, seeds, unsettled]).toEqual(['interrupted', [102, 103], [101]]);
+    expect([ended, seeds]).toEqual(['interrupted', [102, 103]]);
+  });
+});
+
+describe('a campaign whose time is up during its opening', () => {
+  const late = { first: 100, opening: [101, 102, 103], timeLimitMs: -1, jobs: 1 };
+
+  it('finishes the opening without a deadline, and then ends', async () => {
+    expect(await campaign(validTrial, { ...late, finishesOpening: true })).toMatchObject({
+      ended: 'finished',
+      seeds: [100, 101, 102, 103],
+      withDeadline: [],
+      left: { waiting: [] },
+    });
+  });
+
+  it('ends at once if the user has set its length', async () => {
+    expect(await campaign(validTrial, late)).toMatchObject({ seeds: [100], withDeadline: [100] });
+  });
+
+  it('ends at its first violation', async () => {
+    const { seeds } = await campaign(only([101], violation), { ...late, finishesOpening: true });
+    expect(seeds).toEqual([100, 101]);
   });
 });
 

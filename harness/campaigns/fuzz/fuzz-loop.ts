@@ -17,11 +17,11 @@ export interface LoopHooks {
   /** Called when the time is up, before each trial. If it returns true, that trial starts nevertheless. */
   readonly needsMore?: () => boolean;
   readonly deadline?: AbortSignal;
+  /** Called before each trial up to the end of the opening. If it returns true, that trial ignores the time, unless the campaign has failed. */
+  readonly finishesOpening?: () => boolean;
   /** Called at the end, if the time limit has left anything out. */
   readonly onTimeUp?: (left: LeftOut) => void;
   readonly onDeferred?: (trial: PlannedTrial, cause: DeferralCause) => void;
-  /** Called at the end, for each deferred trial that the campaign has not settled. */
-  readonly onUnsettled?: (trial: PlannedTrial) => void;
   /** Marks the violations that the configuration accepts. */
   readonly withAcceptance: (line: TrialLine) => TrialLine;
   /** Called in order, for each trial that counts. */
@@ -40,7 +40,7 @@ function newSignatures(line: TrialLine): readonly string[] {
 
 /** If a trial throws, the others are stopped and their violations recorded first. */
 export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks): Promise<Ending> {
-  const { signal, observe, needsMore, deadline, onTimeUp, withAcceptance, record, onInterrupted } = hooks;
+  const { signal, observe, needsMore, onTimeUp, withAcceptance, record, onInterrupted } = hooks;
   const lastStartMs = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
@@ -54,9 +54,11 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
   const endsCampaign = (line: TrialLine): boolean =>
     plan.untilFailure && (line.finding?.kind === 'harness' || newSignatures(line).length > 0);
   let ended: Campaign['ended'];
-  const queue = new TrialQueue(source, plan, {
+  const ignoresTime = (scheduled: Scheduled): boolean =>
+    queue.isInOpening(scheduled) && !hasFailed && hooks.finishesOpening?.() === true;
+  const queue: TrialQueue = new TrialQueue(source, plan, {
     hasEnded: () => stop.aborted || isDecided,
-    isTimeUp: () => performance.now() > lastStartMs && needsMore?.() !== true,
+    isTimeUp: (next) => performance.now() > lastStartMs && !ignoresTime(next) && needsMore?.() !== true,
     hasFailed: () => hasFailed,
   });
   const run = async (scheduled: Scheduled) => {
@@ -64,6 +66,7 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
     try {
       const { trial } = scheduled;
       const deferral = queue.deferralFor(scheduled);
+      const deadline = ignoresTime(scheduled) ? undefined : hooks.deadline;
       const finished = await trial.run({ signal: stop, deadline, observer, deferral });
       if (finished.deferredBy !== undefined && !stop.aborted) {
         await finished[Symbol.asyncDispose]();
@@ -120,7 +123,6 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
     enough.abort();
   }
   if (errors.length > 0) throw errors[0];
-  for (const trial of queue.unsettled) hooks.onUnsettled?.(trial);
   const left = queue.leftOut();
   if (left !== undefined) onTimeUp?.(left);
   if (!signal.aborted && (queue.hasGivenUp || source.isNeverValid?.() === true)) ended ??= 'never-valid';

@@ -55,7 +55,7 @@ export const fuzzOptions = {
   for: {
     flag: 'for',
     type: type.keyword('DURATION'),
-    defaultText: '5m with --system, else 60s; with a last seed, none',
+    defaultText: '60s, or with --system 5m and its whole opening; with a last seed, none',
     help: 'how long to run, such as 10m',
     effect: 'schedule',
   },

@@ -17,6 +17,8 @@ export interface FuzzPlan {
   readonly lastSeed: number;
   /** The length of the campaign, with its first trial. May be infinite. */
   readonly timeLimitMs: number;
+  /** The user has not set its length, so its opening may outlast `timeLimitMs`. */
+  readonly finishesOpening: boolean;
   /** With fewer trials that reach a verdict, in all shards together, the campaign is unknown. */
   readonly minTrials: number;
   readonly jobs: number;
@@ -55,6 +57,7 @@ export function fuzzPlan(options: FuzzOptions): FuzzPlan {
     firstSeed,
     lastSeed,
     timeLimitMs: limit === undefined ? Number.POSITIVE_INFINITY : durationMs('for', limit),
+    finishesOpening: options.for === undefined,
     minTrials: options.minTrials ?? 1,
     jobs: jobs ?? defaultJobs,
     shard: parseShard(options.shard ?? '1/1'),

@@ -62,7 +62,7 @@ export function openingOmissions(missed: MissedOpening | undefined): readonly Om
 
 export function skippedOpening(seed: number): Omission {
   return {
-    level: 'warning',
+    level: 'detail',
     kind: 'other',
     name: 'the opening',
     why: `a single seed runs only its own trial; use a range, such as --seeds ${seed}..${seed + 9}`,

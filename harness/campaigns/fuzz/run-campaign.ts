@@ -5,7 +5,6 @@ import { safeLine } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { noteViolation } from '../../core/process/exit-guard.ts';
-import { formatDurationMs } from '../../plan/flags/duration.ts';
 import { neverValidWarning } from '../../plan/never-valid.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { acceptanceOf, isAbout, today } from '../runner/expected-violations.ts';
@@ -21,7 +20,7 @@ import { CampaignRecorder } from './campaign-recorder.ts';
 import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
-import type { DeferralCause, FuzzTarget, ObserveTrial, PlannedTrial } from './fuzz-target.ts';
+import type { DeferralCause, FuzzTarget, ObserveTrial } from './fuzz-target.ts';
 import { missedOpening, noRandomTrials } from './missed-opening.ts';
 import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
@@ -130,6 +129,7 @@ export async function runCampaign(
       budgetMs: maxMs,
       measuringMs,
       isInGate,
+      finishesOpening: plan.finishesOpening,
     });
     const standing = (): Standing =>
       standingOf(recorder.result('finished'), required, performance.now() - begunMs);
@@ -141,13 +141,13 @@ export async function runCampaign(
       observe,
       needsMore: overtime.needsMore,
       deadline: overtime.deadline,
+      finishesOpening: () => clock.finishesOpening(performance.now() - begunMs),
       onTimeUp({ seed, finished, waiting }) {
-        if (seed !== undefined) recorder.omissions.push(...lostToTime(plan, seed, maxMs));
+        if (seed !== undefined) recorder.omissions.push(...lostSeeds(plan, seed, maxMs));
         if (!hasRandomTrial && finished.length > 0) recorder.omissions.push(noRandomTrials);
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
       onDeferred: (trial, cause) => say(`${trialName(trial)} ${deferralTexts[cause]}, so it will run again`),
-      onUnsettled: (trial) => recorder.omissions.push(unsettledTrial(trial)),
       withAcceptance: (line) => withAcceptance(line, prepared),
       onInterrupted: (trial) => recorder.keepInterrupted(trial),
       async record(trial, ran, isFromCorpus) {
@@ -204,31 +204,11 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
   };
 }
 
-function unsettledTrial(trial: PlannedTrial): Omission {
-  return {
-    level: 'warning',
-    kind: 'other',
-    name: `the recovery in ${trialName(trial)}`,
-    why: 'it was in doubt, and the campaign ended before it ran that trial again',
-  };
-}
-
-/** The seeds or the time that were asked for, and that the campaign did not get to. */
-function lostToTime({ lastSeed, timeLimitMs }: FuzzPlan, seed: number, maxMs: number): readonly Omission[] {
-  const isOverBudget = maxMs < timeLimitMs;
-  const why = isOverBudget ? '--budget ended the campaign' : "the campaign's time was up";
-  if (lastSeed !== Infinity)
-    return [{ level: 'warning', kind: 'other', name: `fuzzing the seeds ${seed}..${lastSeed}`, why }];
-  return isOverBudget
-    ? [
-        {
-          level: 'warning',
-          kind: 'other',
-          name: `fuzzing for the whole ${formatDurationMs(timeLimitMs)}`,
-          why,
-        },
-      ]
-    : [];
+/** The seeds that were asked for, and that the campaign did not get to. */
+function lostSeeds({ lastSeed, timeLimitMs }: FuzzPlan, seed: number, maxMs: number): readonly Omission[] {
+  if (lastSeed === Infinity) return [];
+  const why = maxMs < timeLimitMs ? '--budget ended the campaign' : "the campaign's time was up";
+  return [{ level: 'warning', kind: 'other', name: `fuzzing the seeds ${seed}..${lastSeed}`, why }];
 }
 
 function spaceText(target: FuzzTarget): string {

@@ -13,7 +13,7 @@ import {
 /** They are asked before each trial. */
 interface Limits {
   readonly hasEnded: () => boolean;
-  readonly isTimeUp: () => boolean;
+  readonly isTimeUp: (next: Scheduled) => boolean;
   /** A trial has found a violation that is not accepted. */
   readonly hasFailed: () => boolean;
 }
@@ -21,14 +21,14 @@ interface Limits {
 export class TrialQueue {
   /** The trials so far show that none can be valid. */
   hasGivenUp = false;
-  /** They were deferred, and have not been counted since. */
-  readonly unsettled = new Set<PlannedTrial>();
   readonly #source: TrialSource;
   readonly #seeds: Seeds;
   readonly #limits: Limits;
   readonly #head: readonly Scheduled[];
   readonly #nextSeed: number;
   readonly #deferred: Scheduled[] = [];
+  /** They were deferred, and have not been counted since. */
+  readonly #unsettled = new Set<PlannedTrial>();
   readonly #cutOff: Scheduled[] = [];
   #unstarted: readonly Scheduled[] = [];
   #uncounted = 0;
@@ -59,7 +59,7 @@ export class TrialQueue {
       this.hasGivenUp = !hasRun && !scheduled.isFromCorpus && source.isNeverValid?.() === true;
       if (this.hasGivenUp) return;
       if (scheduled.trial.isNeeded?.() === false) continue;
-      if (!hasRun && this.#limits.isTimeUp()) {
+      if (!hasRun && this.#limits.isTimeUp(scheduled)) {
         this.#unstarted = place < 0 ? [scheduled] : head.slice(place);
         break;
       }
@@ -74,25 +74,30 @@ export class TrialQueue {
     const { hasEnded, hasFailed, isTimeUp } = this.#limits;
     while (this.#deferred.length > 0 && !hasEnded()) {
       const scheduled = this.#deferred.shift() as Scheduled;
-      if (hasFailed() && isTimeUp()) this.#uncounted--;
+      if (hasFailed() && isTimeUp(scheduled)) this.#uncounted--;
       else yield scheduled;
     }
   }
 
+  /** Whether it comes before the end of the opening. */
+  isInOpening(scheduled: Scheduled): boolean {
+    return this.#head.includes(scheduled);
+  }
+
   /** A stall must be simulated in full sooner or later, so deferring it pays only while the opening waits. */
   deferralFor(scheduled: Scheduled): Deferral {
-    if (this.unsettled.has(scheduled.trial)) return 'settling';
+    if (this.#unsettled.has(scheduled.trial)) return 'settling';
     return this.#head.slice(0, -1).includes(scheduled) ? 'on-doubt-or-stall' : 'on-doubt';
   }
 
   defer(scheduled: Scheduled): void {
     this.#deferred.push(scheduled);
-    this.unsettled.add(scheduled.trial);
+    this.#unsettled.add(scheduled.trial);
   }
 
   count(scheduled: Scheduled, isCutOff: boolean): void {
     this.#uncounted--;
-    this.unsettled.delete(scheduled.trial);
+    this.#unsettled.delete(scheduled.trial);
     if (isCutOff) this.#cutOff.push(scheduled);
   }
 

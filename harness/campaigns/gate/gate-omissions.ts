@@ -34,14 +34,9 @@ export function omissionsOf(
   ]);
 }
 
-function gapsOfSystem({ label, tests, campaign, excused, extent }: TestedSystem): readonly Omission[] {
+function gapsOfSystem({ label, tests, campaign, excused }: TestedSystem): readonly Omission[] {
   const items = [...tests.flatMap(({ checklist }) => checklist), ...(campaign?.verdict.checklist ?? [])];
-  // The extent leaves out such a test, which may well have had more nodes and faults.
-  const hasUndecided = tests.some(({ state }) => state === 'unknown' || state === 'harness-failure');
-  const gaps = [
-    ...gapsInRuns(hasUndecided ? undefined : extent, excused, items),
-    ...(campaign === undefined ? registerGaps(tests) : []),
-  ];
+  const gaps = [...gapsInRuns(excused, items), ...(campaign === undefined ? registerGaps(tests) : [])];
   return gaps.map((gap) => ({ ...gap, name: gap.name + label }));
 }
 

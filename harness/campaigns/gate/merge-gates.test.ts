@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { notShown } from '../../../checkers/checklist.ts';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
@@ -41,6 +42,17 @@ describe('mergedGate', () => {
     const closed = { verdict: { conclusion: 'valid', sentence: '', reason: '' } } as const;
     expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b'], closed))).toMatch(
       /^VALID: .* \(skipped by --budget\) \(system/,
+    );
+  });
+
+  it.each([
+    ['a stall', 'stall', /^UNKNOWN/],
+    ['bad luck', undefined, /^VALID/],
+  ] as const)('lets another run of a test make up only for bad luck: %s', (_, obstacle, verdict) => {
+    const checklist = [notShown({ kind: 'run', name: 'some goal' }, 'not shown', obstacle)];
+    const runs = [attempt('unknown', { checklist }), attempt('valid')];
+    expect(verdictOf(...runs.map((run) => ['gate', gateOf([[testCase('a'), run]])] as const))).toMatch(
+      verdict,
     );
   });
 

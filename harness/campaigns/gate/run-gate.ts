@@ -5,7 +5,7 @@ import { noteViolation } from '../../core/process/exit-guard.ts';
 import { gitCommit } from '../../run-directory/provenance.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { RunDetails } from '../fuzz/reports/finding-pictures.ts';
-import type { Attempt } from '../runner/attempt.ts';
+import { type Attempt, mayBeReplaced } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { writeDocument } from '../runner/write-document.ts';
@@ -35,7 +35,7 @@ export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
     | undefined;
 }
 
-/** Tests that already have a result are skipped, unless it was a harness failure. */
+/** Tests that already have a result are skipped, unless only the harness has failed. */
 export async function runGate(planned: Gate, directory: string, run: GateRun): Promise<GateVerdict> {
   const { ended: _ended, verdict: _verdict, commits: _commits, ...rest } = planned;
   const hasWork = pendingTests(planned).length > 0 || run.campaign !== undefined;
@@ -103,10 +103,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
 }
 
 export function pendingTests(gate: Gate): readonly TestCase[] {
-  return shardOf(gate).filter(({ name }) => {
-    const last = gate.results[name]?.attempts.at(-1);
-    return last === undefined || last.conclusion === 'harness-failure';
-  });
+  return shardOf(gate).filter(({ name }) => (gate.results[name]?.attempts ?? []).every(mayBeReplaced));
 }
 
 /** Undefined if the commit of any result is unknown. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Conclusion } from '../../../checkers/checklist.ts';
+import { type Conclusion, notShown } from '../../../checkers/checklist.ts';
 import type { Attempt } from '../runner/attempt.ts';
 import { attempt, testCase } from './gate.fixture.ts';
 import type { TestCase } from './gate.ts';
@@ -8,7 +8,10 @@ import { runTests, type Schedule } from './run-tests.ts';
 /** Runs tests that each take one second on a fake clock. */
 async function ran(
   tests: readonly TestCase[],
-  { answers = {}, ...changes }: Partial<Schedule> & { answers?: Record<string, readonly Conclusion[]> },
+  {
+    answers = {},
+    ...changes
+  }: Partial<Schedule> & { answers?: Record<string, readonly (Conclusion | Attempt)[]> },
   stopAt?: string,
 ) {
   let now = 0;
@@ -30,7 +33,10 @@ async function ran(
         now += 1000;
         const nth = tries.get(name) ?? 0;
         tries.set(name, nth + 1);
-        return Promise.resolve(attempt(answers[name]?.[nth] ?? 'valid', { ms: 1000, ...failover }));
+        const answer = answers[name]?.[nth] ?? 'valid';
+        return Promise.resolve(
+          typeof answer === 'string' ? attempt(answer, { ms: 1000, ...failover }) : answer,
+        );
       },
       onResult({ name }, { attempts }) {
         results[name] = attempts;
@@ -59,6 +65,12 @@ describe('runTests', () => {
       ended: undefined,
       conclusions: ['a: harness-failure, valid', 'b: violation', 'c: harness-failure, harness-failure'],
     });
+  });
+
+  it('never retries a harness failure in which the store may be at fault', async () => {
+    const checklist = [notShown({ kind: 'run', name: 'start' }, 'n1 exited during startup', 'stall')];
+    const answers = { a: [attempt('harness-failure', { checklist })] };
+    expect((await ran([a], { answers })).conclusions).toEqual(['a: harness-failure']);
   });
 
   it('skips a test that would exceed the budget, but runs later ones that fit', async () => {

@@ -1,8 +1,8 @@
-// Runs a gate's tests concurrently, within a time budget. Only harness failures are retried.
+// Runs a gate's tests concurrently, within a time budget. Only bad luck is retried.
 
 import { traitsOf } from '../../core/environment-traits.ts';
 import { forEachConcurrently } from '../../core/workers/concurrently.ts';
-import { type Attempt } from '../runner/attempt.ts';
+import { type Attempt, wasBadLuck } from '../runner/attempt.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
 
 export interface Schedule {
@@ -64,12 +64,7 @@ export async function runTests(
   const runWithRetries = async (testCase: TestCase): Promise<void> => {
     const attempts: Attempt[] = [];
     do attempts.push(await run(testCase));
-    while (
-      attempts.at(-1)?.conclusion === 'harness-failure' &&
-      attempts.at(-1)?.usageError === undefined &&
-      attempts.length <= schedule.retries &&
-      !schedule.signal.aborted
-    );
+    while (attempts.every(wasBadLuck) && attempts.length <= schedule.retries && !schedule.signal.aborted);
     finished.push({
       testCase,
       ms: attempts.reduce((sum, { ms }) => sum + ms, 0),

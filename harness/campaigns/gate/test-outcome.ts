@@ -4,6 +4,7 @@ import {
   type Checklist,
   type Conclusion,
   conclusionOf,
+  countsAgainstStore,
   itemFor,
   notShown,
   openDetails,
@@ -75,7 +76,11 @@ export function testOutcome(planned: TestCase, { results, policy }: Gate, today:
     retries: attempts.length - 1,
     ...applyPolicy(attempt, testCase, policy, today),
   }));
-  const outcome = outcomes.find(({ state }) => state === 'violation') ?? outcomes.at(-1);
+  // A merged gate may have run the test on several machines.
+  const outcome =
+    outcomes.find(({ state }) => state === 'violation') ??
+    outcomes.find(({ checklist }) => countsAgainstStore(checklist)) ??
+    outcomes.at(-1);
   const checklist = [notShown({ kind: 'run', name: testCase.name }, 'not run')];
   return outcome ?? { testCase, state: 'not-run', retries: 0, checklist };
 }

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
+import { countsAgainstStore } from '../../../checkers/checklist.ts';
 import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { conclusions } from '../../core/exit-codes.ts';
@@ -52,7 +53,7 @@ export const outcomeShape = v.object({
   image: optional(v.string()),
 });
 
-/** One run of a test in a worker. A gate makes another attempt after a harness failure. */
+/** One run of a test in a worker. Another attempt follows only after bad luck. */
 export const attemptShape = v.object({
   ...outcomeShape.entries,
   ms: v.number(),
@@ -116,6 +117,16 @@ export function testedImage(versions: TestRun['versions']): string | undefined {
 
 export function failedAttempt(why: string, ms: number): Attempt {
   return { conclusion: 'harness-failure', ...verdictSentence('harness-failure', why), ms, violations: [] };
+}
+
+/** Whether the harness failed, and nothing in the run counts against the store. Only then may another attempt take its place. */
+export function mayBeReplaced({ conclusion, checklist }: RunOutcome): boolean {
+  return conclusion === 'harness-failure' && !countsAgainstStore(checklist);
+}
+
+/** Whether another attempt may go better without any change, as after a port that was taken. */
+export function wasBadLuck(attempt: Attempt): boolean {
+  return mayBeReplaced(attempt) && attempt.usageError === undefined;
 }
 
 /** Violations are the same if their signatures are. It is the name that a bug has in every run: its kind (`stale-read`), or what failed (`crash: panic: no snapshot`). */

@@ -65,3 +65,26 @@ it('a missing Docker engine is reported once, without statistics of an empty his
   expect(`${stdout}${stderr}`.match(/no Docker engine/g)).toHaveLength(1);
   expect(stdout).not.toMatch(/^(?:Operations|Check|Warnings):/m);
 });
+
+it.each([
+  ['crashes', "process.kill(process.pid, 'SIGSEGV')", exitCodes.violation, 1],
+  ['exits', 'process.exit(1)', exitCodes.harnessFailure, 1],
+  [
+    'finds its port taken',
+    "throw new Error('listen EADDRINUSE: address already in use')",
+    exitCodes.harnessFailure,
+    2,
+  ],
+])('a gate retries only bad luck, if a node %s at its first start', async (_, code, exitCode, attempts) => {
+  await using place = await workplace();
+  const start = `[process.execPath, '-e', ${JSON.stringify(code)}]`;
+  await writeFile(
+    join(place.path, 'store.mjs'),
+    `const call = async ({ url }) => void (await fetch(url));
+export default { name: 'mine', start: () => ${start}, read: call, write: call };`,
+  );
+  const flags = '--system ./store.mjs --nodes 1 --nemesis kill --seeds 1 --json';
+  const ended = await place.start('gate', 'register', ...flags.split(' '));
+  expect(ended.exitCode).toBe(exitCode);
+  expect(Object.values(JSON.parse(ended.stdout).results)).toMatchObject([{ attempts: { length: attempts } }]);
+});

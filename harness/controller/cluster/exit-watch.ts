@@ -2,7 +2,7 @@
 // whether an exit is a crash, here as in the final check.
 
 import { crashSite, exceptionOf } from '../../core/crash-logs/crash-site.ts';
-import { fatalErrorOf, hasGivenUp, isPlainStop } from '../../core/crash-logs/exit-kind.ts';
+import { fatalErrorOf, hadMemoryFault, hasGivenUp, isPlainStop } from '../../core/crash-logs/exit-kind.ts';
 import { registerFrame } from '../../core/crash-logs/register-frames.ts';
 import type { Node, NodeName, UnexpectedExit } from '../../core/environment.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
@@ -161,7 +161,7 @@ export class ExitWatch {
       // The built-in register prints a stack only for a bug, and has no start command that could be wrong.
       const isRegisterBug = system.isBuiltIn && registerFrame(exceptionOf(exit)) !== undefined;
       // A campaign passes --stop-on-crash for a store that has served in another run.
-      if (hasDied || isRegisterBug || (stopOnCrash === true && exit.code !== 0))
+      if (hasDied || isRegisterBug || hadMemoryFault(exit) || (stopOnCrash === true && exit.code !== 0))
         return this.#state.endForCrash();
     }
     if (exit.isSupervised !== true || node === undefined)

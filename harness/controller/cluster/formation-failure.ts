@@ -3,7 +3,7 @@
 import { logTail } from '../../core/crash-logs/process-log.ts';
 import { mostRepeatedLine } from '../../core/crash-logs/repeated-line.ts';
 import type { Node } from '../../core/environment.ts';
-import { EnvironmentError } from '../../core/errors.ts';
+import { type EnvironmentError, FailedStartError } from '../../core/errors.ts';
 import { announcedAddressAdvice } from '../../verdict/notes/advice.ts';
 import type { TestPlan } from '../state/test-plan.ts';
 import { seeLog } from './start-errors.ts';
@@ -34,5 +34,5 @@ export function formationFailure(
     ...(isProxied ? [announcedAddressAdvice] : []),
   ];
   const file = repeated?.file ?? nodes.find(({ name }) => name === node)?.logFiles[0];
-  return new EnvironmentError(`${clauses.join('; ')}${seeLog(file)}`, { node, cause });
+  return new FailedStartError(`${clauses.join('; ')}${seeLog(file)}`, { node, cause });
 }

@@ -1,4 +1,4 @@
-// Node processes that could not start. These are failures of the machine or the command line, not of the store.
+// Node processes that could not start. The cause is the machine or the command line, or else may be the store.
 
 import { dirname } from 'node:path';
 import {
@@ -10,7 +10,7 @@ import {
   significantLines,
 } from '../../core/crash-logs/process-log.ts';
 import type { Node, UnexpectedExit } from '../../core/environment.ts';
-import { EnvironmentError } from '../../core/errors.ts';
+import { EnvironmentError, FailedStartError } from '../../core/errors.ts';
 
 /** The exit codes that a shell, `env` and the dynamic loader use for "not executable" and "not found". */
 const notRun: readonly (number | null)[] = [126, 127];
@@ -64,7 +64,7 @@ export function neverServed(
   const cause = errorLine(log);
   const excerpt = errorExcerpt(log);
   const hint = code === 0 ? '. If it daemonizes, run it in the foreground' : relativePathHint(cause, logFile);
-  return new EnvironmentError(
+  return new FailedStartError(
     `it exited during startup with ${signal ?? `exit code ${code}`}${cause === '' ? '' : `: ${cause}`}${hint}${seeLog(logFile)}`,
     // A single line is in the message.
     { node, ...(excerpt.length > 1 && { log: excerpt }) },
@@ -86,7 +86,8 @@ export function withLogOf(
 ): EnvironmentError {
   const log = file === undefined ? [] : significantLines(logTail(file, 0)).slice(-quotedLines);
   if (log.length === 0 || (error.log?.length ?? 0) > 0) return error;
-  return new EnvironmentError(error.message, { node: name, log, cause: error.cause });
+  const SameError = error instanceof FailedStartError ? FailedStartError : EnvironmentError;
+  return new SameError(error.message, { node: name, log, cause: error.cause });
 }
 
 /** A clause that names the node's ports if its client port is not among them. Empty otherwise, or if they cannot be seen. */

@@ -7,17 +7,16 @@ import { logTail } from '../../core/crash-logs/process-log.ts';
 import { defined } from '../../core/defined.ts';
 import type { Node } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
+import { nanosPerMs, type Timer } from '../../core/time/clock.ts';
 import { crashedReason, type LapSize } from '../../facts/lap-size.ts';
 import type { Tally } from '../../facts/tally.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
 import type { FaultOutcome } from '../../nemesis/nemesis.ts';
 import { failed, skipped } from '../../nemesis/outcomes.ts';
-import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
 import { shortfallOf, stalledWrite } from '../../verdict/laps/compare-laps.ts';
 import { isOpen } from '../../verdict/laps/lost-services.ts';
 import { needsAnotherLap } from '../../verdict/laps/weigh-laps.ts';
-import type { Lap } from '../../verdict/timeline.ts';
+import { type RestartableCluster, readOnlyRestarter } from './restart-read-only.ts';
 
 const pollMs = 50;
 /** A lap of slow calls ends this much later than planned, with fewer calls. */
@@ -29,18 +28,13 @@ const maxIdleMs = 15_000;
 const quotedLines = 3;
 const maxLineLength = 300;
 
-interface Cluster {
+interface Cluster extends RestartableCluster {
   readonly nodes: readonly Pick<Node, 'name' | 'logFiles'>[];
-  /** The clock of the history. */
-  readonly clock: Clock;
   readonly timer: Timer;
   readonly opTimeoutMs: number;
-  readonly timeoutMs: () => number;
   /** At least this many laps follow the timeout, unless a node is down or has exited. */
   readonly extraLaps: number;
   readonly background?: Tally | undefined;
-  readonly judgedSoFar: () => JudgedRun;
-  readonly facts: () => Pick<Lap, 'gone' | 'keepsCrashing'>;
   /** Whether a crash has already decided the run. An accepted one has not. */
   readonly hasCrashed: () => boolean;
 }
@@ -49,6 +43,7 @@ interface Cluster {
 export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & { observe(op: Op): void } {
   const { clock, timer, opTimeoutMs } = cluster;
   const background: object = defined({ background: cluster.background });
+  const restartIfReadOnly = readOnlyRestarter(cluster);
   const open = new Map<Process, number>();
   /** The calls of the current lap, and the index at which it began. */
   let calls = 0;
@@ -91,7 +86,8 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     if (signal.aborted) return skipped('interrupted');
     const outcome = outcomeOfLap(startedAt);
     if (outcome.status !== 'skipped') sampledLaps = 0;
-    return outcome;
+    if (outcome.status !== 'skipped' || sampledLaps > 0 || cluster.hasCrashed()) return outcome;
+    return { ...outcome, evidence: { ...outcome.evidence, ...(await restartIfReadOnly(from)) } };
   }
 
   function outcomeOfLap(startedAt: number): FaultOutcome {

@@ -2,11 +2,12 @@
 
 import { clockErrorMs, maxClockErrorMs } from '../../../checkers/faults/clock-error.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
-import type { NodeName } from '../../core/environment.ts';
+import type { Node, NodeName } from '../../core/environment.ts';
 import type { Clock } from '../../core/time/clock.ts';
 import { adds } from '../../facts/additions.ts';
 import { lapSize } from '../../facts/lap-size.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
+import { killIfAlive } from '../../nemesis/process/start-process.ts';
 import { parseBackground } from '../../verdict/laps/background-errors.ts';
 import { isStalled } from '../../verdict/laps/is-stalled.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -50,6 +51,11 @@ export function prepareRecovery(
       keepsCrashing: nodes.some(({ name }) => exits.keepsCrashing(name)),
     }),
     hasCrashed: () => exits.hasNewCrash,
+    async restart(name) {
+      const node = nodes.find((each) => each.name === name) as Node;
+      await killIfAlive(node);
+      await plan.system.start(node, nodes);
+    },
   });
   const withoutLaps = !adds(plan.summary, 'laps') && { isStalled: () => isStalled(state.judgedSoFar()) };
   return { laps, schedule: { lap, extraMs, ...withoutLaps }, observe: (op) => laps.observe(op) };

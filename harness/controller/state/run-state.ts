@@ -14,7 +14,7 @@ import type { HarnessMeasures, HarnessProblem, StageTiming } from '../../api/run
 import { errorLine } from '../../core/crash-logs/process-log.ts';
 import type { Environment, MessageCount } from '../../core/environment.ts';
 import { simulatesInProcess, traitsOf } from '../../core/environment-traits.ts';
-import { EnvironmentError, ImpossibleFaultError, UsageError } from '../../core/errors.ts';
+import { EnvironmentError, FailedStartError, ImpossibleFaultError, UsageError } from '../../core/errors.ts';
 import { writeErrorText } from '../../core/full-disk.ts';
 import { awaiting } from '../../core/process/exit-guard.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
@@ -217,6 +217,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...(node === undefined ? {} : { node }),
       ...(log.length === 0 ? {} : { log }),
       ...(error instanceof ImpossibleFaultError && { impossibleFault: error.fault }),
+      ...(error instanceof FailedStartError && { isFailedStart: true }),
     });
     // A failed start ends the run, and its verdict quotes the message.
     if (stage !== 'system up' && stage !== 'environment up') this.observer.note?.(`${stage}: ${message}`);

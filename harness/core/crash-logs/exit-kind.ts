@@ -51,6 +51,11 @@ export function exitKind(exit: Exit): ExitKind {
   return kind !== 'exit' && isOutage ? 'outage' : kind;
 }
 
+/** No flag or missing file explains such an end, even before the process has served. */
+export function hadMemoryFault(exit: Omit<Exit, 'lastWords'>): boolean {
+  return ['SIGSEGV', 'SIGBUS'].includes(signalOf(exit) ?? '');
+}
+
 /** Whether the process chose to stop because it could not do its work. */
 export function hasGivenUp(exit: Exit): boolean {
   return ['exit', 'outage'].includes(exitKind(exit));

@@ -75,7 +75,7 @@ export interface Excuse {
   readonly id: string;
   readonly level: RemarkLevel | ((event: ExcusedEvent) => RemarkLevel);
   readonly text: ExcuseText;
-  /** `valid`, the default: the run can pass. `unknown`: it cannot, but a campaign's other trials can make up for it. `stall`: they cannot. */
+  /** `valid`, the default: the run can pass. `unknown`: it cannot, but a campaign's other trials can make up for it, so it is only for bad luck and for what the user has declared. `stall`: they cannot. */
   readonly effect?: 'valid' | 'unknown' | 'stall';
   readonly exit?: Rule<RecordedExit>;
   readonly outage?: Rule<Outage>;

@@ -217,6 +217,12 @@ describe('a node that does not serve', () => {
     expect(excuseOutage({ nodes: ['app'] }, runOf(calls, {}, { stateLosses }).run)?.id).toBe(id);
   });
 
+  it('counts against its campaign after a full disk, unless the user has allowed that', () => {
+    const effectWith = (allow: string[]) =>
+      excuseOutage({ nodes: ['app'] }, runOf(full('db'), {}, { allow }).run)?.effect;
+    expect([effectWith([]), effectWith(['liveness'])]).toEqual(['stall', 'unknown']);
+  });
+
   it.each([
     ['no node', undefined, undefined],
     ['its database', 'db', 'needs-operator'],

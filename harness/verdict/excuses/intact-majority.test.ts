@@ -74,26 +74,22 @@ it.each<[string, Run]>([
 });
 
 it.each<[string, Run, string]>([
-  ['may be a fixed primary', { ops: [corrupt, write(2)], returns: down, exits }, 'needs-operator'],
+  ['may be a fixed primary', { ops: [corrupt, write(2)], returns: down, exits }, 'corrupted'],
   ['is back, perhaps as a read-only primary', { ops: power, plan: syncsLater }, 'lost-state'],
-  ['is back, and only another role has a leader', { ops: [corrupt, leads('coordinator')] }, 'needs-operator'],
-  ['is back and still the leader', { ops: [corrupt, leads('n1')] }, 'needs-operator'],
-  [
-    'is down, and may be a synchronous standby',
-    { ops: [corrupt, leads('n2')], returns: down },
-    'needs-operator',
-  ],
-  ['ran during the only write', { ops: [waited, write(1.5)], returns: down }, 'needs-operator'],
+  ['is back, and only another role has a leader', { ops: [corrupt, leads('coordinator')] }, 'corrupted'],
+  ['is back and still the leader', { ops: [corrupt, leads('n1')] }, 'corrupted'],
+  ['is down, and may be a synchronous standby', { ops: [corrupt, leads('n2')], returns: down }, 'corrupted'],
+  ['ran during the only write', { ops: [waited, write(1.5)], returns: down }, 'corrupted'],
   [
     'may be the one that the node needs',
     { ops: [corrupt, write(6)], returns: down, exits, outage: ['n3'] },
-    'needs-operator',
+    'corrupted',
   ],
-  ['is not the only one', { ops: [corrupt, fault(2, 'corrupt', 'n2'), leads('n3')] }, 'needs-operator'],
+  ['is not the only one', { ops: [corrupt, fault(2, 'corrupt', 'n2'), leads('n3')] }, 'corrupted'],
   [
     'is needed in place of a removed one',
     { ops: [corrupt, leads('n3')], returns: { n2: { conditions: ['removed'] } } },
-    'needs-operator',
+    'corrupted',
   ],
   [
     'has a peer with a full disk',

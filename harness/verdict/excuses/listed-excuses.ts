@@ -161,7 +161,7 @@ export const unshownReplication = {
     what: 'A run in which one node served all calls, no node returned a write to another, or a write crossed a partition',
     nodes: 'A system of several nodes without roles',
     howLong:
-      'The whole run, unless it had a failover. In a gate or a campaign, one run with a failover is enough.',
+      'The whole run, unless it had a failover, or Raft’s messages show replication. In a gate or a campaign, one run with a failover is enough.',
     why: 'Standbys need not serve, and a driver may choose the node itself.',
   },
 } as const satisfies Excuse;

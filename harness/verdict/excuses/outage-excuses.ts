@@ -33,21 +33,17 @@ export const allowedStall = {
 const faultExcuses: readonly Excuse[] = [
   allowedStall,
   {
-    id: 'needs-operator',
+    id: 'corrupted',
     level: 'detail',
     effect: 'unknown',
     text: {
       what: 'Not serving',
-      nodes:
-        `A node that ${diskFaultNames} or \`corrupt\` has reached, and its users. After \`corrupt\`, not ` +
-        'an intact majority.',
+      nodes: 'A node that `corrupt` has reached, and its users, but not an intact majority',
       howLong: 'The rest of the run',
-      why: 'A store may need an operator after its disk has failed.',
+      why: 'You asked for damage that only an operator can repair.',
     },
     outage(outage, run) {
-      const hit =
-        run.timeline.firstHit(failingDiskFaults, withUsed(outage.nodes, run)) ??
-        run.timeline.firstHit(['corrupt'], withNeeded(outage, run));
+      const hit = run.timeline.firstHit(['corrupt'], withNeeded(outage, run));
       return hit && `a store may need an operator after ${hit}`;
     },
   },
@@ -99,6 +95,24 @@ const faultExcuses: readonly Excuse[] = [
     outage: ({ untried = [] }) => untried.length > 0 && `no write was attempted on ${untried.join(', ')}`,
   },
   {
+    id: 'needs-operator',
+    level: 'detail',
+    effect: 'stall',
+    text: {
+      what: 'Not serving',
+      nodes: `A node that ${diskFaultNames} has reached, and its users`,
+      howLong: 'The rest of the run',
+      why: 'A store may need an operator after its disk has failed, but a bug looks the same.',
+    },
+    outage(outage, run) {
+      const hit = run.timeline.firstHit(failingDiskFaults, withUsed(outage.nodes, run));
+      return (
+        hit &&
+        `a store may need an operator after ${hit}; if yours does, let its process exit, or leave out that fault`
+      );
+    },
+  },
+  {
     id: 'clock',
     level: 'detail',
     effect: 'stall',
@@ -132,7 +146,20 @@ export const disturbedFollower = {
   },
 } as const satisfies Excuse;
 
+export const readOnlyUntilRestart = {
+  id: 'read-only',
+  level: 'detail',
+  effect: 'valid',
+  text: {
+    what: 'Serving reads, but refusing all writes',
+    nodes: 'A store with a node that `disk-full` has reached',
+    howLong: 'Until Faultline restarts that node once, after a quarter of the recovery timeout',
+    why: 'A store may protect its data after an I/O error, until an operator restarts it.',
+  },
+} as const satisfies Excuse;
+
 export const outageExcuses = [
+  readOnlyUntilRestart,
   disturbedFollower,
   {
     id: 'slow-repair',

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { met } from '../../../checkers/checklist.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
@@ -48,6 +49,11 @@ it.each([
   ['from an equal write', [write('n3', 1), cut, write('n1', 1), read('n2', 1), heal]],
 ])('a node may get a value %s', (_, steps) => {
   expect(replicationGaps(runOf(steps))).toEqual([]);
+});
+
+it('commits that Raft’s rules have checked show replication', () => {
+  const commits = met({ kind: 'rule', name: 'commit-without-majority' }, '', { count: 9, unit: 'cases' });
+  expect(replicationGaps(runOf([write('n1', 1), read('n1', 1)]), [commits])).toEqual([]);
 });
 
 it('a store that never replicates is not excused for doing so without faults', () => {

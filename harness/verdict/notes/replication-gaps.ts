@@ -1,25 +1,31 @@
 // Says so if a run would have looked the same for a store that never replicates. An adapter that sends all calls to one node has that
 // effect, and so does a file that the nodes share.
 
+import type { Checklist } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { sidesOf } from '../../../checkers/faults/connectivity.ts';
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
+import type { RaftRuleName } from '../../../checkers/raft/rule-names.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { unshownReplication } from '../excuses/listed-excuses.ts';
 import { idleNodes } from './idle-nodes.ts';
 
+const commitRule: RaftRuleName = 'commit-without-majority';
+
 /** Their reads return what was written, as it was written. */
 const plainWorkloads: readonly unknown[] = ['register', 'set'];
 
-/** For a run without a failover. Nodes with roles need not replicate. */
-export function replicationGaps(run: JudgedRun): readonly ExcusedEvent[] {
+/** For a run without a failover. Nodes with roles need not replicate. `raftItems` are those of the check of Raft's rules. */
+export function replicationGaps(run: JudgedRun, raftItems: Checklist = []): readonly ExcusedEvent[] {
   const { plan, isPartial } = run;
   if (isPartial || plan.nodes.length < 2 || plan.roles !== undefined) return [];
-  const reason = whyNotShown(run);
+  // Checked commits show replication even if only the leader serves clients.
+  const hasSeenMessages = raftItems.some(({ name, status }) => name === commitRule && status === 'met');
+  const reason = hasSeenMessages ? describeBypass(run) : whyNotShown(run);
   if (reason === undefined) return [];
   const sentence = 'replication was not checked';
   return [{ excuse: unshownReplication.id, signature: 'replication', sentence, reason, count: 1 }];

@@ -51,7 +51,7 @@ export function campaignDocument(
     ...(campaign.omissions ?? []),
     ...openingOmissions(campaign.missedOpening),
     ...ineffectiveOmissions(ineffective),
-    ...gapsInRuns(extent, campaign.excused, verdict.checklist),
+    ...gapsInRuns(campaign.excused, verdict.checklist),
   ]);
   const gaps = hasBegun ? omissionRemarks(omissions, conclusion) : [];
   const others = ineffectiveFaults.filter((name) => !ineffective.includes(name));

@@ -7,6 +7,7 @@ import { type Html, prose } from '../../../../reports/html/escape.ts';
 import { table } from '../../../../reports/html/table.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
+import { missingPartition } from '../missing-partition.ts';
 import { coverageSentence } from './coverage-facts.ts';
 
 const maxNamed = 10;
@@ -84,8 +85,16 @@ export function campaignWarnings(campaign: Campaign): readonly string[] {
   ];
 }
 
-export function campaignAdvice({ verdict: { conclusion, checklist }, ended }: Campaign): readonly string[] {
-  const open = checklist.filter(({ kind, status }) => kind === 'fault' && status === 'not-shown');
+export function campaignAdvice(campaign: Campaign): readonly string[] {
+  const {
+    ended,
+    verdict: { conclusion, checklist },
+  } = campaign;
+  // That item has its own advice.
+  const partition = missingPartition(campaign);
+  const open = checklist.filter(
+    ({ kind, name, status }) => kind === 'fault' && status === 'not-shown' && name !== partition?.name,
+  );
   if (conclusion !== 'unknown' || ended === 'never-valid' || open.length === 0) return [];
   return [
     `run more trials with ${open.map(({ name }) => name).join(', ')}, or raise --trial-cpu if that limit stopped them`,

@@ -1,5 +1,6 @@
 // Fuzzes any store, in the simulator or in real time. Each trial is a whole test, and the corpus holds run directories.
 
+import { countsAgainstStore, withViolationsAccepted } from '../../../../checkers/checklist.ts';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
@@ -113,11 +114,11 @@ export async function storeTarget(
       const { measured, trial } = measurement;
       const problem = trial?.problem;
       const didNotStart = problem?.stage === 'system up';
-      if (didNotStart) say(`the first trial did not start, so it is tried again: ${problem.message}`);
+      if (didNotStart && !hasStalled(trial))
+        say(`the first trial did not start, so it is tried again: ${problem.message}`);
       if (problem !== undefined) notes.push(`measuring the store failed: ${problem.message}`);
       else if (measured.timing === undefined && !signal.aborted)
         notes.push('no write succeeded when the store was measured, so trials have a default timing');
-      notes.push(...stallNotes(trial));
       const unmeasured = trials.search;
       trials.learn(measured, example.system);
       return {
@@ -152,8 +153,8 @@ async function measureWithPossibleFault(
 }
 
 /**
- * Every shard measures the store, but the first trial counts in only one, unless it has found something. If it reached no verdict,
- * it runs again with what was measured, unless it was interrupted or a check could not read the store.
+ * Every shard measures the store, but the first trial counts in only one, unless it has found something or stalled. If it reached
+ * no verdict for another reason, it runs again with what was measured, unless it was interrupted or a check could not read the store.
  */
 async function openingOf(
   trials: StoreTrials,
@@ -173,6 +174,7 @@ async function openingOf(
   const isWanted = isOpened && hasPoint && shard.index === 1;
   const counts =
     trial?.hasNewViolation === true ||
+    hasStalled(trial) ||
     (trial !== undefined && signal.aborted) ||
     (isOpened && trial?.isUnreadable === true) ||
     (isWanted &&
@@ -195,11 +197,10 @@ function alreadyRun(planned: PlannedTrial, trial: StoreTrial): PlannedTrial {
   };
 }
 
-/** The first trial's timeouts do not fit the store yet, so its stall fails nothing. It may not recur, though. */
-function stallNotes(trial: StoreTrial | undefined): readonly string[] {
-  const stall = trial?.line.checklist?.find(({ obstacle }) => obstacle === 'stall');
-  if (stall === undefined || trial?.hasNewViolation === true) return [];
-  return [`the trial that measured the store does not count, but it stalled: ${stall.detail}`];
+/** A deferred trial has yet to show that. */
+function hasStalled(trial: StoreTrial | undefined): boolean {
+  if (trial === undefined || trial.deferredBy !== undefined) return false;
+  return countsAgainstStore(withViolationsAccepted(trial.line.checklist ?? []));
 }
 
 /** A single seed asks for its own trial. */

@@ -3,7 +3,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { conclusionOf, openDetails } from '../../../../checkers/checklist.ts';
+import { conclusionOf, countsAgainstStore, openDetails } from '../../../../checkers/checklist.ts';
 import { extentOf } from '../../../../checkers/coverage/extent.ts';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../../../checkers/faults/rare-places.ts';
@@ -153,7 +153,7 @@ function drawnOf({ config: { seed }, plan }: Context) {
   return { seed, workload: plan.summary.workload, faults: plan.faults, ...settingsOf(plan) };
 }
 
-/** A rerun that differs takes the place only of a run without a violation. If both have one, each is a trial. */
+/** A rerun that differs takes the place only of a run that does not count against the store. Otherwise, its violations add a trial. */
 async function trialOf(
   execution: Execution,
   context: Context,
@@ -199,7 +199,7 @@ async function trialOf(
   };
   const { repeats, rerun } = (await execution.repeat?.(newSignatures)) ?? {};
   const again = rerun && (await trialOf(rerun, context));
-  if (again !== undefined && run.verdict.conclusion !== 'violation' && !execution.isInvalid) return again;
+  if (again !== undefined && !countsAgainstStore(run.verdict.checklist) && !execution.isInvalid) return again;
   const reruns = again === undefined ? [] : [again, ...(again.reruns ?? [])];
   const { stopped } = execution;
   const hasNewViolation = newSignatures.length > 0 || again?.hasNewViolation === true;

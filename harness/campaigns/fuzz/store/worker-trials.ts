@@ -7,6 +7,7 @@ import { EnvironmentError, UsageError } from '../../../core/errors.ts';
 import { toArgv } from '../../../plan/flags/config-command.ts';
 import { findBegunRun } from '../../../run-directory/read-run.ts';
 import { readActivity } from '../../../terminal/activity-file.ts';
+import { wasBadLuck } from '../../runner/attempt.ts';
 import { TestRunner } from '../../runner/test-runner.ts';
 import type { TrialControl } from '../fuzz-target.ts';
 import type { TrialConfig } from './search-space.ts';
@@ -37,9 +38,7 @@ export class WorkerTrials implements TrialExecutor {
     stop.follow(() => findBegunRun([latest]));
     const { signal } = stop;
     let attempt = await this.#runner.run(test, scratch, signal, this.onNote);
-    // In real time a harness failure can be bad luck, such as a port that was taken.
-    if (attempt.conclusion === 'harness-failure' && attempt.usageError === undefined && !signal.aborted)
-      attempt = await this.#runner.run(test, scratch, signal);
+    if (wasBadLuck(attempt) && !signal.aborted) attempt = await this.#runner.run(test, scratch, signal);
     if (attempt.usageError !== undefined) throw new UsageError(attempt.usageError);
     if (attempt.folder === undefined) {
       if (stop.stopped) throw new TrialStopped(stop.stopped.reason);

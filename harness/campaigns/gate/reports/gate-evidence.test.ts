@@ -93,14 +93,12 @@ it.each([gateText, gateSummary, gateJunit, gatePage])(
   (format) => {
     const text = format(concluded(gateOf([test('a', runOf(1, { kill: 1 }))])));
     expect(text).toContain('(1 node, 1 fault, 1,000 operations)');
-    expect(text).toContain('Not checked: replication, partitions and other network faults');
   },
 );
 
 it('a campaign alone says so too', () => {
   const page = campaignPage(campaignOf([validTrial(1, runOf(1, { kill: 1 }))]), 'out');
   expect(page).toContain('1 node, 1 fault, 1,000 operations');
-  expect(page).toContain('replication, partitions and other network faults');
 });
 
 it('what one system has shown does not count for another', () => {
@@ -112,7 +110,6 @@ it('what one system has shown does not count for another', () => {
   const gate = gateOf([test('a', { ...full, checklist }, 'etcd'), test('b', { ...runOf(3, {}), excused })]);
   expect(rowsOf(gate).filter((row) => !row.startsWith('Linearizability'))).toEqual([
     'Every node comes back (my-store) | not checked | no node was seen to survive a restart',
-    'Partitions and other network faults (my-store) | not checked | no run with a verdict had one',
     'Failover (my-store) | not checked | no leader',
     'Every node comes back (etcd) | met | 2 restarts survived',
     'Failover (etcd) | met | 2 failovers completed',
