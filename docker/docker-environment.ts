@@ -71,6 +71,13 @@ export class DockerEnvironment implements Environment {
     return this.net.likelyLeaders(among);
   }
 
+  async blockedNodes(): Promise<readonly string[]> {
+    const answers = await Promise.all(
+      this.helpers.map(({ connection }) => connection.ask({ kind: 'was-blocked' }).catch(() => false)),
+    );
+    return this.nodes.filter((_, index) => answers[index]).map(({ name }) => name);
+  }
+
   /** A helper ended unexpectedly: the engine was restarted, or the container was removed. */
   isLost(reason: string, onLost: (reason: string) => void): void {
     if (this.#isEnding || this.#isLost) return;

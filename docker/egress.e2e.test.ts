@@ -24,7 +24,7 @@ function attempt(node: Node | undefined, code: string): Promise<string> | undefi
 }
 
 await describeDocker('routes out of the run', (engine) => {
-  async function start(egress: boolean, hasContainers: boolean) {
+  async function start(egress: true | undefined, hasContainers: boolean) {
     const { name: image } = await ensureToolbox(engine, { note: () => {}, signal });
     const directory = await mkdtemp(join(tmpdir(), 'faultline-egress-'));
     const images = [image];
@@ -35,7 +35,7 @@ await describeDocker('routes out of the run', (engine) => {
         images,
         ...(hasContainers && { containers: { a: { images, isInternal: true }, b: { images } } }),
       },
-      egress,
+      ...(egress && { egress }),
       directory,
       signal,
       onUnexpectedExit: () => {},
@@ -80,12 +80,18 @@ await describeDocker('routes out of the run', (engine) => {
     expect(await attempt(a, "dns.lookup('database.invalid', end)")).toBe('ENOTFOUND');
   }, 600_000);
 
-  it('confines all nodes with egress: false, also after a heal', async () => {
-    const { environment, v4, v6 } = await start(false, false);
+  it('confines all nodes by default, also after a heal', async () => {
+    const { environment, v4, v6, upstreams } = await start(undefined, false);
     await environment.net.heal();
     const [, b] = environment.nodes;
+    expect(await environment.blockedNodes()).toEqual([]);
     for (const host of v6 ? [v4, v6] : [v4]) expect(await attempt(b, tcp(host))).toBe('ECONNREFUSED');
     for (const host of Object.values(environment.helpers[0]?.addresses ?? {}))
       expect(await attempt(b, tcp(host, probePort))).toBe('reached');
+    expect(await environment.blockedNodes()).toEqual(['b']);
+    // First, so that the lookup cannot reach a real DNS server.
+    expect(upstreams).toEqual([emptyResolverAddress]);
+    await attempt(environment.nodes[0], "dns.lookup('database.invalid', end)");
+    expect(await environment.blockedNodes()).toEqual(['a', 'b']);
   }, 600_000);
 });

@@ -72,7 +72,7 @@ const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;
 const toolboxOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-toolbox`;
 const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') === true;
 const hasEgress = ({ wanted, containers }: Parts, node: string): boolean =>
-  wanted.egress !== false && containers?.[node]?.isInternal !== true;
+  wanted.egress === true && containers?.[node]?.isInternal !== true;
 
 /** The name of a container that serves the node. The helper of `db` must not take the name of a node named `db-net`. */
 function companionOf({ prefix, wanted }: Parts, node: string, job: string): string {

@@ -17,6 +17,12 @@ export function noSuchName(query: Buffer): Buffer {
   return reply;
 }
 
+/** Whether the query is for an IPv4 address. Many servers make reverse lookups that they do not depend on. */
+export function asksForAddress(query: Buffer): boolean {
+  const typeAt = nameEnd(query, dnsHeaderBytes);
+  return typeAt + 2 <= query.length && query.readUInt16BE(typeAt) === typeA;
+}
+
 /** The reply without the A records of these addresses. If no record is left, the name does not exist. */
 export function withoutAddresses(reply: Buffer, addresses: readonly string[]): Buffer {
   const questionEnd = nameEnd(reply, dnsHeaderBytes) + 4;

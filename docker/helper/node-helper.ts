@@ -31,6 +31,7 @@ export class NodeHelper {
   readonly #inTurn = inTurn();
   readonly #clock = new ContainerClock(() => processesOf(this.#tools).pids());
   #kept = false;
+  #wasBlocked = async (): Promise<boolean> => false;
   #hiddenAddresses: readonly string[] = [];
 
   /** True if the helper outlives its controller. Its rules have already been removed. */
@@ -54,8 +55,10 @@ export class NodeHelper {
           await Promise.all([tools.firewalls.set(ask), tools.shaper.set(ask.outbound)]);
         });
       case 'block-egress':
-        await this.#inTurn(() => blockEgress(tools.firewalls.programs, ask.peers));
+        this.#wasBlocked = await this.#inTurn(() => blockEgress(tools.firewalls.programs, ask.peers));
         return null;
+      case 'was-blocked':
+        return this.#inTurn(this.#wasBlocked);
       case 'route-localhost':
         await this.#inTurn(() => routeLocalhost(tools.firewalls.programs.get('v4') ?? 'iptables', ask));
         return null;

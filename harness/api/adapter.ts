@@ -142,7 +142,10 @@ export interface Store<Connection = StoreNode> {
   readonly availableWithMajority?: boolean;
   /** `false` lets `cas` return `false` although the value matches, as one that is built on versions may. Default: `true`. */
   readonly strictCas?: boolean;
-  /** `false` blocks every route out of the run's network in Docker, so that nodes reach only each other. Default: `true`. */
+  /**
+   * In Docker, nodes reach only each other unless this is `true`. With `false`, a test is also refused in any environment that cannot
+   * confine them, such as local processes.
+   */
   readonly egress?: boolean;
   /** Set if the store has no leader. Without this or `leads`, Faultline infers a leader from the traffic. */
   readonly leaderless?: boolean;

@@ -111,7 +111,7 @@ export interface EnvironmentOptions {
   /** Default port numbers, for nodes that other tooling started. */
   readonly usualPorts?: Readonly<Record<PortName, number>>;
   readonly fixedPorts?: FixedPorts;
-  /** False if nodes may reach only each other. */
+  /** Set if nodes may reach more than each other. */
   readonly egress?: boolean;
   /** The nodes to which clients connect. Default: all. */
   readonly clientNodes?: readonly NodeName[];

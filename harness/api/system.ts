@@ -80,7 +80,7 @@ export interface RunnableNodes extends Supervision {
   /** Default port numbers, used to connect to a cluster that other tooling started. */
   readonly usualPorts?: Readonly<Record<PortName, number>>;
   readonly fixedPorts?: FixedPorts;
-  /** False if nodes may reach only each other. */
+  /** As in an adapter: `true` gives nodes in Docker a route out, and `false` refuses environments that cannot confine them. */
   readonly egress?: boolean;
   /** For the report: versions, settings, the mutant if there is one. */
   readonly description: { readonly [field: string]: Json };

@@ -6,6 +6,7 @@ import type { TestRun } from '../run-directory/finished-run.ts';
 import { makeRunDirectory, RunDirectory, type RunKeeper } from '../run-directory/run-directory.ts';
 import {
   type Cluster,
+  noteBlockedNodes,
   refuseImpossibleFaults,
   startEnvironment,
   stopEnvironment,
@@ -93,6 +94,7 @@ async function tearDown(cluster: Cluster, observers: Observers): Promise<void> {
   try {
     cluster.plan.system.closeConnections?.();
     await observers.afterStop();
+    await noteBlockedNodes(cluster);
   } finally {
     // An adapter's function may have thrown, which must neither leave nodes behind nor hide what was observed.
     await cluster.state.stage('environment down', () => stopEnvironment(cluster));

@@ -10,14 +10,21 @@ export interface EnvironmentTraits {
   readonly hasVirtualTime: boolean;
   /** Each run starts its own nodes directly on this machine, so they can use its files, and runs do not share a cluster. */
   readonly runsLocally: boolean;
+  /** It can keep the nodes from reaching anything but each other. */
+  readonly confinesNodes: boolean;
 }
 
-const remote: EnvironmentTraits = { isDeterministic: false, hasVirtualTime: false, runsLocally: false };
+const remote: EnvironmentTraits = {
+  isDeterministic: false,
+  hasVirtualTime: false,
+  runsLocally: false,
+  confinesNodes: false,
+};
 
 const traits = {
-  local: { isDeterministic: false, hasVirtualTime: false, runsLocally: true },
-  sim: { isDeterministic: true, hasVirtualTime: true, runsLocally: true },
-  docker: remote,
+  local: { isDeterministic: false, hasVirtualTime: false, runsLocally: true, confinesNodes: false },
+  sim: { isDeterministic: true, hasVirtualTime: true, runsLocally: true, confinesNodes: true },
+  docker: { ...remote, confinesNodes: true },
   compose: remote,
   containers: remote,
   ssh: remote,

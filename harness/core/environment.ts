@@ -47,4 +47,6 @@ export interface Environment extends api.Environment {
   readonly steps?: StepWatch;
   /** Makes a crash that follows strike at once. Absent if crashes never wait for a moment of their own. */
   readonly strikeNow?: () => void;
+  /** The nodes that were refused a connection or a name outside the run's network. Never rejects. */
+  blockedNodes?(): Promise<readonly NodeName[]>;
 }

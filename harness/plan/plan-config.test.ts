@@ -73,3 +73,17 @@ describe('--keep-connections', () => {
     await expect(planned('--keep-connections')).rejects.toThrow('needs an adapter with a connect function');
   });
 });
+
+it('refuses egress: false where nothing can enforce it', async () => {
+  const plan = async (egress: boolean | undefined, environment: 'local' | 'sim' | 'docker') => {
+    const system = join(directory, `egress-${egress}.mjs`);
+    await writeFile(
+      system,
+      `export default { name: 'a', start: () => ['true'], read() {}, write() {}, egress: ${egress} };`,
+    );
+    return (await planConfig({ workload: 'register', system, environment })).warnings;
+  };
+  await expect(plan(false, 'local')).rejects.toThrow('--env local cannot enforce egress: false');
+  for (const environment of ['sim', 'docker'] as const) expect(await plan(false, environment)).toEqual([]);
+  for (const egress of [true, undefined]) expect(await plan(egress, 'local')).toEqual([]);
+});

@@ -7,7 +7,6 @@ import { UsageError } from '../core/errors.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
-import { egressWarnings } from './egress-warnings.ts';
 import { callValue } from './faults/call-targets.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
@@ -58,7 +57,6 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const tested = withSavedConfig(planTest(loaded), given);
   const ignored = [
     ...ignoredSettingWarnings(config, tested.summary),
-    ...egressWarnings(tested.system, tested.summary.environment),
     ...unusedImageWarnings(tested, config),
     ...reconnectWarnings(tested, config),
   ];

@@ -2,7 +2,7 @@
 
 import type { SystemEntry } from '../../cluster/systems/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
-import { simulatesInProcess } from '../core/environment-traits.ts';
+import { simulatesInProcess, traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { usesLocalhostPorts } from '../core/localhost-routes.ts';
 import { rareCodeTarget } from '../core/rare-code.ts';
@@ -50,6 +50,8 @@ function* obstacles(planned: Planned) {
     yield '--env local cannot run a Compose project; use --env docker or --env sim';
   if (usesLocalhostPorts(system) && name === 'local')
     yield `--env local cannot run ${system.name}, which has localhostPorts: local processes share one localhost, so no fault could come between them; use --env sim or --env docker`;
+  if (system.egress === false && !traitsOf(name).confinesNodes)
+    yield `--env ${name} cannot enforce egress: false; use --env docker or --env sim, or remove that line from the adapter, since those two confine the nodes without it`;
   const unable = cutClients ? environment.never?.('cut-clients') : undefined;
   if (unable !== undefined) yield `--cut-clients is not possible with --env ${name}: ${unable}`;
   if (cutClients && !faults.includes('partition')) yield '--cut-clients needs --nemesis partition';

@@ -15,8 +15,8 @@ export function composeMembers(
   // The service that clients connect to, and its port inside the container.
   ${clientsLine(first)}
 ${lines.map((line) => `  // ${line}\n`).join('')}
-  // Services reach only each other, whatever hosts their settings name.
-  egress: false,
+  // Services reach only each other. To let them reach other hosts, add:
+  // egress: true,
 `;
 }
 

@@ -12,8 +12,8 @@ export function imageMembers(image: string, config?: ImageConfig): string {
     : '';
   return `  // Runs unmodified. In CI, pass the build under test with --image.
   image: ${/['\\\n]/.test(image) ? JSON.stringify(image) : `'${image}'`},
-  // Nodes reach only each other, whatever hosts their settings name.
-  egress: false,
+  // Nodes reach only each other. To let them reach other hosts, add:
+  // egress: true,
 
   // Replace these with your server's arguments, as for \`docker run\`. Leading
   // NAME=value items set environment variables. Addresses are host:port, and

@@ -61,7 +61,7 @@ it.skipIf(isSkipped)(
     expect(await read('store.mjs')).toContain(
       "compose: ['./docker-compose.yaml', './compose.override.yml'],",
     );
-    expect(await read('store.mjs')).toContain('egress: false,');
+    expect(await read('store.mjs')).toContain('// egress: true,');
     const files = ['.gitlab-ci.yml', 'faultline.config.mjs'];
     const written = await Promise.all(files.map(read));
     expect(written[0]).toMatch(/-dind\n.*DOCKER_HOST.*install .*docker-compose\n/s);

@@ -23,7 +23,7 @@ export async function startEnvironment(plan: TestPlan, state: RunState): Promise
     ports: plan.system.ports,
     ...defined({ usualPorts, fixedPorts, software, folder }),
     ...localhostOptions(plan.system, plan.summary.nodes),
-    egress: plan.system.egress !== false,
+    egress: plan.system.egress === true,
     clientNodes: clientNodes(plan.summary),
     needs: [...plan.faults.flatMap(faultNeeds), ...(plan.cutClients ? (['cut-clients'] as const) : [])],
     note: (text) => state.observer.note?.(text),
@@ -51,6 +51,12 @@ export function refuseImpossibleFaults({ plan, environment }: Cluster): void {
   }
   const reason = plan.cutClients ? environment.lacks('cut-clients') : undefined;
   if (reason !== undefined) throw new EnvironmentError(`cutting off clients is not possible here: ${reason}`);
+}
+
+/** With `egress: true`, only a project's own internal networks block a node. */
+export async function noteBlockedNodes({ plan, environment, state }: Cluster): Promise<void> {
+  if (plan.system.egress === true || state.isCutOff || environment.blockedNodes === undefined) return;
+  state.blockedNodes = await environment.blockedNodes();
 }
 
 export async function stopEnvironment({ environment, state }: Cluster): Promise<void> {

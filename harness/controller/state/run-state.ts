@@ -92,6 +92,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   lastOpTime: number | undefined;
   /** The first stage that threw. */
   failedStage: string | undefined;
+  /** The nodes that tried in vain to reach a host outside the run. */
+  blockedNodes: readonly string[] = [];
   readonly #warnings: string[] = [];
   /** When the whole environment was lost, and how many problems came before. */
   #lost: { readonly atMs: number; readonly problems: number } | undefined;
@@ -348,6 +350,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...(this.#plan.notes ?? []),
       ...this.#warnings,
       ...this.#causes(verdict),
+      ...this.#blockedNotes(verdict),
       ...remarks,
       ...this.#clientBugs.notes(),
       ...(this.#uncaught?.notes() ?? []),
@@ -386,6 +389,15 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       conclusion === 'unknown' || (this.problems.length > 0 && (failed?.ms ?? Infinity) >= minSlowStageMs);
     if (!wasSlow || traitsOf(this.#plan.summary.environment).hasVirtualTime) return [];
     return [overloadNote(overload(), this.problems) ?? []].flat();
+  }
+
+  /** Many stores try to reach some host and work without it, so this is said only if the store failed to start or to serve. */
+  #blockedNotes({ conclusion }: Verdict): readonly string[] {
+    const hasFailed = conclusion === 'violation' ? this.crashes.length > 0 : conclusion !== 'valid';
+    if (this.blockedNodes.length === 0 || !hasFailed) return [];
+    return [
+      `${this.blockedNodes.join(', ')} tried to reach a host outside the run, and nodes have no route out; if the store needs that host, add egress: true to the adapter`,
+    ];
   }
 
   get #dates(): Pick<TestRun, 'startedAt' | 'madeAt'> {

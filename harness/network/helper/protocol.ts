@@ -108,6 +108,8 @@ export interface HelperProtocol {
   };
   /** From now on, the node can open connections only to these addresses. */
   'block-egress': { ask: { readonly peers: readonly string[] }; reply: null };
+  /** Whether the node has tried to connect to another address, or to look up an outside name. */
+  'was-blocked': { ask: object; reply: boolean };
   /** From now on, these ports of the node's localhost lead to other nodes, and its `own` ports lead from outside to its localhost. */
   'route-localhost': {
     ask: {

@@ -4,7 +4,6 @@ export default {
   name: 'probe',
   compose: './compose.yaml',
   clients: 'observer:8080',
-  egress: false,
   actions: { ping: ({ url }) => fetch(`${url}/`).then(() => {}) },
   // Fault calls run one after the other, so the observer looks while nothing else changes.
   faults: { look: { about: 'lets the observer look', start: ({ url }) => fetch(`${url}/${names.shift()}`), stop() {} } },

@@ -1,3 +1,3 @@
 import { objects } from './calls.mjs';
 
-export default { name: 'keys', compose: './keys.yaml', clients: 'constructor:8080', egress: false, objects };
+export default { name: 'keys', compose: './keys.yaml', clients: 'constructor:8080', objects };

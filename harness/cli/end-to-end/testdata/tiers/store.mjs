@@ -1,3 +1,3 @@
 import { objects } from './calls.mjs';
 
-export default { name: 'tiers', compose: './compose.yaml', clients: 'app:8080', egress: false, objects };
+export default { name: 'tiers', compose: './compose.yaml', clients: 'app:8080', objects };
