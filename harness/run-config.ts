@@ -1,9 +1,10 @@
 // What the library's `run` does: a test in this process, or in the command line's if it needs the simulator.
 
 import type { RunOptions } from './api/run.ts';
-import { untestedProjectWarning } from './campaigns/gate/untested-project.ts';
+import { namesSystem, projectStore } from './campaigns/gate/project-store.ts';
 import { executeTest, saveReports } from './campaigns/runner/execute-test.ts';
 import type { TestPlan } from './controller/state/test-plan.ts';
+import { defined } from './core/defined.ts';
 import { EnvironmentError } from './core/errors.ts';
 import { rememberStart } from './core/started-here.ts';
 import { requireCurrentBuild } from './loaded-build.ts';
@@ -21,16 +22,16 @@ interface Finished {
 }
 
 /** Throws UsageError, or EnvironmentError in a checkout whose build was out of date. */
-export async function runConfig(config: TestConfig, options: RunOptions): Promise<Finished> {
+export async function runConfig(given: TestConfig, options: RunOptions): Promise<Finished> {
   await requireCurrentBuild();
+  const system = namesSystem(given)
+    ? undefined
+    : await projectStore({ naming: (name) => `system: '${name}'` });
+  const config = { ...given, ...defined({ system }) };
   const { plan, warnings } = await planConfig(config);
   const saved = toSavedConfig(config);
   // Allows `faultline why` and `keep` to run it again.
   if (saved !== undefined) rememberStart(['plan', identityOf(saved)]);
-  if ((config.system ?? config.bin ?? config.mutant) === undefined) {
-    const warning = await untestedProjectWarning((adapter) => `system: '${adapter}'`);
-    if (warning !== undefined) process.stderr.write(`${warning}\n`);
-  }
   if (plan.environment !== linuxSimulator) return runHere(config, plan, warnings, options);
   try {
     const { testInChild } = await import('./campaigns/simulation/test-in-child.ts');

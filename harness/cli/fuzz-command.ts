@@ -21,15 +21,14 @@ import { printJson, runnable } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { FuzzArguments } from './arguments/fuzz-arguments.ts';
 import { announce, type LoadedConfig, loadNearestConfig } from './arguments/plan-gate.ts';
-import { warnOfUntestedAdapter } from './arguments/project-adapter.ts';
+import { withProjectStore } from './arguments/project-adapter.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 
 export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   using status = new StatusLine();
-  const loaded = await loadNearestConfig(args.config, false);
+  const loaded = await loadNearestConfig(args);
   const given = fuzzOptionsFromFlags(args);
-  const asked = withOverrides(configuredOptions(given, loaded), given);
-  await warnOfUntestedAdapter(asked);
+  const asked = await withProjectStore(withOverrides(configuredOptions(given, loaded), given), loaded?.path);
   const { system, image, startTimeoutMs, environment = 'sim' } = asked;
   await requireSimulatorFor(defined({ system, image, nodes: mainNodes(asked), startTimeoutMs, environment }));
   const options = withDrawnSeed(asked, status.print);

@@ -26,6 +26,7 @@ import { onInterrupt } from '../terminal/interrupt.ts';
 import { print, printJson } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
+import { withProjectStore } from './arguments/project-adapter.ts';
 import type { ScorecardArguments } from './arguments/scorecard-arguments.ts';
 import { cleanUp } from './clean-command.ts';
 import { compareCommand } from './scorecard-compare-command.ts';
@@ -36,7 +37,9 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
     const hint = `to test a system: faultline scorecard --system ${args.action}`;
     throw new UsageError(`scorecard ${args.action}: the only action is compare; ${hint}`);
   }
-  const { scorecard, directory } = args.resume ? await earlier(args) : await fresh(args);
+  const { scorecard, directory } = args.resume
+    ? await earlier(args)
+    : await fresh(await withProjectStore(args));
   await cleanUp(args.out, { name: scorecard.setting.environment });
   using status = new StatusLine();
   let environment: Environment | undefined;

@@ -77,9 +77,10 @@ it('says why a store cannot be simulated', async () => {
   expect((await runProgram(place, code, mac)).stdout).toMatch(/^HARNESS FAILURE: .*darwin.*no Docker engine/);
 });
 
-it("points to the project's adapter only if the test names no system", async () => {
+it("tests the project's adapter only if the test names no system", async () => {
   await using place = await project();
-  const test = (more: string) => runProgram(place, `await run({ ${small}, nemesis: [], ${more} });`);
-  expect((await test('')).stderr).toMatch(/built-in register, not .\/store.mjs.*system: '.\/store.mjs'/);
-  expect(await test("system: 'register'")).toMatchObject({ exitCode: 0, stderr: '' });
+  const test = (more: string) =>
+    runProgram(place, `console.log((await run({ ${small}, nemesis: [], ${more} })).run.plan.command);`);
+  expect((await test('')).stdout).toContain('--system ./store.mjs');
+  expect((await test("system: 'register'")).stdout).toContain('--system register');
 });

@@ -11,14 +11,13 @@ export interface GatedStore {
   readonly isFallback?: boolean;
 }
 
-const builtInNotice = `// This gate tests Faultline's built-in register, and says nothing about your own system.
-// To gate that, run "faultline init", or set \`system\` below to the path of your adapter and remove \`environment\`.
+const builtInNotice = `// This gate tests Faultline's built-in register, until this project has a store of its own.
+// To gate yours, run "faultline init", or set \`system\` below to the path of your adapter and remove \`environment\`.
 
 `;
 
 const fallbackMember = `
-  // A command that names a workload or a system ignores this file, as do \`fuzz\` and a gate that flags alone describe.
-  // Remove this line to always use it.
+  // A command that names a system ignores this file. Remove this line to always use it.
   fallback: true,`;
 
 const sizesMember = `

@@ -62,7 +62,7 @@ export const fuzzOptions = {
   system: {
     flag: 'system',
     type: type.keyword('NAME'),
-    defaultText: 'as in the configuration file, or the built-in register',
+    defaultText: "the project's store, or else the built-in register",
     help: 'system to fuzz, such as ./store.mjs or redis',
     effect: 'test',
   },

@@ -12,11 +12,11 @@ import { writeDocument } from '../runner/write-document.ts';
 import { concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
 import { readGateDetails, writeGate } from './gate-directory.ts';
+import { isOwnCheckout } from './project-store.ts';
 import { gateDocument } from './reports/gate-document.ts';
 import { guaranteesOf } from './reports/guarantees.ts';
 import { runTests, type Schedule } from './run-tests.ts';
 import { continuingAfterAccepted, type TestOutcome, testOutcome } from './test-outcome.ts';
-import { isOwnCheckout } from './untested-project.ts';
 
 export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
   /** If undefined, the default for each test's environment. */

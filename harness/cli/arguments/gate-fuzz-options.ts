@@ -14,14 +14,15 @@ import { fuzzOptionsOf } from '../../campaigns/gate/fuzz-config.ts';
 import type { GateConfig } from '../../campaigns/gate/gate-config.ts';
 import { parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { nodesOfTests } from '../../campaigns/gate/nodes-of-tests.ts';
+import { namesSystem } from '../../campaigns/gate/project-store.ts';
 import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
-import { adapterHere, isUnrelatedModule } from '../../plan/user-files/system-file.ts';
 import { type GateArguments, givenFlags, givenTestFlags } from './gate-arguments.ts';
 import type { LoadedConfig } from './plan-gate.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
+import { withProjectStore } from './project-adapter.ts';
 
 const defaultMinTrials = 10;
 
@@ -46,7 +47,8 @@ export async function gateFuzzOptions(
   const flags = optionsOfFlags(args);
   const configured =
     loaded === undefined ? {} : fuzzOptionsOf(loaded.config, loaded.path, args.system, flags);
-  const asked = await withAdapterHere(withOverrides(configured, flags), args, loaded);
+  const merged = withOverrides(configured, flags);
+  const asked = namesSystem(args) ? merged : await withProjectStore(merged, loaded?.path);
   const given = withOverrides(asked, followedTests(args, asked, loaded?.config ?? { tests: {} }));
   // The gate stores its own shard.
   const { shard: _, ...options } = withDrawnSeed(given, say);
@@ -84,17 +86,6 @@ function followedTests(
     ...(!keepsNodes && !staysAlone && nodesOfTests(ofSystem, { ...fuzz, ...optionsOfFlags(args) })),
     ...(isLimited && { workload: [...new Set([...workloads, ...requiredWorkloads])].join(',') }),
   };
-}
-
-/** Without tests that name a system, the gate is for the adapter beside it. Fuzzing the built-in register instead would always pass. */
-async function withAdapterHere(
-  options: FuzzOptions,
-  { names }: GateArguments,
-  loaded: LoadedConfig | undefined,
-): Promise<FuzzOptions> {
-  const hasTests = names.length + Object.keys(loaded?.config.tests ?? {}).length > 0;
-  const system = hasTests || (options.system ?? options.mutant) !== undefined ? undefined : adapterHere();
-  return system === undefined || (await isUnrelatedModule(system)) ? options : { ...options, system };
 }
 
 /** As flags of a gate, these describe its tests. Its campaign takes them from the `fuzz` entry of the configuration. */

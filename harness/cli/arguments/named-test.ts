@@ -6,6 +6,7 @@ import { type GateConfig, type GateTest, matrixOf } from '../../campaigns/gate/g
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
 import { type Matrix } from '../../campaigns/gate/matrix.ts';
 import { servedWorkloads } from '../../campaigns/gate/plan-tests.ts';
+import { namesSystem } from '../../campaigns/gate/project-store.ts';
 import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -18,11 +19,11 @@ import { hasImage, hasLocalhostPorts } from '../../plan/system-image.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import { withLocalhostEnvironment } from './localhost-environment.ts';
 import { announceConfig } from './plan-gate.ts';
-import { fuzzedSystemFlags, unconfiguredAdapter, warnOfUntestedAdapter } from './project-adapter.ts';
+import { fuzzedSystemFlags, withProjectAxis, withProjectStore } from './project-adapter.ts';
 
 /**
  * If the positional argument names a test of the config file, the result has that test's settings, overridden by the flags in `argv`.
- * Without the argument, it is the project's test. A workload ignores the config file, unless `--config` names it. Throws UsageError.
+ * Without the argument, it is the project's test. A workload takes only its system from the config file, unless `--config` names it. Throws UsageError.
  */
 export async function resolveNamedTest(args: TestArguments, argv: readonly string[]): Promise<TestArguments> {
   const { workload: name } = args;
@@ -31,10 +32,7 @@ export async function resolveNamedTest(args: TestArguments, argv: readonly strin
   const workloadNames = allWorkloads.map((workload) => workload.name);
   const isWorkload = workloadNames.includes(name) || isSystemFile(name);
   const path = args.config ?? (isWorkload ? undefined : findConfig(process.cwd()));
-  if (path === undefined) {
-    await warnOfUntestedAdapter(args);
-    return args;
-  }
+  if (path === undefined) return withProjectStore(args);
   const { tests } = await loadConfig(path);
   const test = Object.hasOwn(tests, name) ? tests[name] : undefined;
   if (test !== undefined) return configuredTest({ path, name, test }, { ...args, workload: '' }, argv);
@@ -59,7 +57,7 @@ async function projectTest(args: TestArguments, argv: readonly string[]): Promis
   }
   const isConfigured = path !== undefined && config !== undefined && args.system === undefined;
   const fuzzed = isConfigured ? fuzzedSystemFlags(config, path) : {};
-  const system = args.system ?? fuzzed.system ?? (await unconfiguredAdapter());
+  const system = args.system ?? fuzzed.system ?? (await withProjectStore(args, path)).system;
   if (system === undefined && args.workload !== '') return args;
   if (system === undefined)
     throw new UsageError(
@@ -106,7 +104,8 @@ async function configuredTest(
   argv: readonly string[],
 ): Promise<TestArguments> {
   announceConfig(path);
-  const written = matrixOf(name, test, (system) => systemFromHere(system, dirname(path)));
+  const own = matrixOf(name, test, (system) => systemFromHere(system, dirname(path)));
+  const written = namesSystem(args) ? own : await withProjectAxis(own, path);
   const matrix =
     (args.env ?? test.environment) === undefined
       ? await withLocalhostEnvironment(written, listOf(args.system))

@@ -45,10 +45,9 @@ it('a gate with --skip-calls runs tests beside its campaign', async () => {
 it.each(['throw new Error("must not run");', 'export default new Map();'])(
   'a gate does not take "%s" for an adapter',
   async (text) => {
-    const { exitCode, stdout, stderr } = await dryRun('--env sim', text);
+    const { exitCode, stdout } = await dryRun('--env sim', text);
     expect(exitCode).toBe(exitCodes.valid);
     expect(stdout).not.toContain('store.mjs');
-    expect(stderr).toContain("fuzzes Faultline's built-in register, not ./store.mjs");
   },
 );
 
@@ -58,14 +57,6 @@ it.each(['export default { start() {} };', 'export default {'])(
     expect((await dryRun('--env sim', text)).exitCode).toBe(exitCodes.usage);
   },
 );
-
-it('a gate warns if it tests the built-in register beside an adapter', async () => {
-  expect((await dryRun('register --env sim', adapter)).stderr).toContain(
-    "warning: this gate tests and fuzzes Faultline's built-in register",
-  );
-  expect((await dryRun('register --env sim --system register', adapter)).stderr).not.toContain('warning');
-  expect((await dryRun('--env local', adapter)).stderr).not.toContain('built-in register');
-});
 
 async function planWithThreshold() {
   await using directory = await commandDirectory();

@@ -27,14 +27,12 @@ async function project(files: Readonly<Record<string, string>>) {
 async function resolved(
   files: Readonly<Record<string, string>>,
   ...argv: readonly string[]
-): Promise<TestArguments & { readonly notes: string }> {
+): Promise<TestArguments> {
   const before = process.cwd();
   process.chdir((await project(files)).path);
-  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  write.mockClear();
+  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
-    const args = await resolveNamedTest(parseArgs(testSyntax, argv), ['test', ...argv]);
-    return { ...args, notes: write.mock.calls.map(([text]) => String(text)).join('') };
+    return await resolveNamedTest(parseArgs(testSyntax, argv), ['test', ...argv]);
   } finally {
     process.chdir(before);
   }
@@ -53,12 +51,51 @@ it('test without a name does not guess among several tests, or without a project
   await expect(resolved({})).rejects.toThrow('there is no project here');
 });
 
-it('test register keeps its meaning beside an adapter, and warns', async () => {
-  const { system, notes } = await resolved(oneTest, 'register');
-  expect(system).toBeUndefined();
-  expect(notes).toContain("tests Faultline's built-in register, not ./mine.mjs");
-  expect((await resolved(oneTest, 'register', '--system', 'register')).notes).toBe('');
-  expect((await resolved({ 'faultline.config.json': '{' }, 'register')).notes).toBe('');
+it.each([
+  ['a configured store', oneTest, './mine.mjs'],
+  ['a fallback', config({ fallback: true, tests: { store: { system: './mine.mjs' } } }), './mine.mjs'],
+  ['store.mjs', { 'store.mjs': adapter, 'other.mjs': adapter }, './store.mjs'],
+  [
+    'tests without a system',
+    { 'store.mjs': adapter, 'faultline.config.json': '{"tests":{"a":{}}}' },
+    './store.mjs',
+  ],
+  ['no store', { 'store.mjs': 'export const cart = [];' }, undefined],
+])('with %s, a command without a system tests the same one', async (_, files, system) => {
+  const directory = await project(files);
+  const tested = async (...argv: string[]) => {
+    const { stdout, exitCode } = await directory.start(...argv, '--dry-run');
+    expect(exitCode).toBe(0);
+    const commands = stdout.split('\n').filter((line) => line.startsWith('faultline'));
+    return [...new Set(commands.map((line) => /--system (\S+)/.exec(line)?.[1]))];
+  };
+  for (const command of [
+    ['test', 'register'],
+    ['gate', 'register', '--fuzz', '1m'],
+  ]) {
+    expect(await tested(...command)).toEqual([system]);
+    expect(await tested(...command, '--system', 'register')).toEqual(['register']);
+  }
+});
+
+it.each([
+  [
+    { 'mine.mjs': adapter },
+    './mine.mjs looks like an adapter; add --system ./mine.mjs, or add --system register',
+  ],
+  [
+    config({ tests: { a: { system: ['./mine.mjs', 'etcd'] } } }),
+    'names ./mine.mjs, etcd; add --system ./mine.mjs',
+  ],
+  [config({ tests: { a: { bin: 'node a.js' } } }), 'tests Maelstrom nodes'],
+])('a command does not guess which store is meant', async (files, message) => {
+  await expect(resolved(files, 'register')).rejects.toThrow(message);
+  expect(await resolved(files, 'register', '--mutant', 'dirty-read')).not.toHaveProperty(
+    'system',
+    expect.anything(),
+  );
+  const directory = await project(files);
+  for (const command of ['fuzz', 'scorecard']) expect((await directory.start(command)).stderr).toContain(message);
 });
 
 it.each([
@@ -72,6 +109,6 @@ it.each([
 
 it('a workload selects the tests that include it', async () => {
   const tests = { a: { workload: ['register', 'set'], nodes: 3 }, b: { workload: 'counter', nodes: 5 } };
-  const { stdout } = await (await project(config({ tests }))).start('gate', 'set', '--dry-run');
+  const { stdout } = await (await project(config({ tests }))).start('gate', 'set', '--system', 'register', '--dry-run');
   expect(stdout.trim().split('\n')).toEqual([expect.stringMatching(/test set .*--nodes 3/)]);
 });

@@ -3,9 +3,9 @@
 import { mainNodes } from '../../campaigns/fuzz/cluster-sizes.ts';
 import { fuzzOptionsOf } from '../../campaigns/gate/fuzz-config.ts';
 import type { GateConfig } from '../../campaigns/gate/gate-config.ts';
-import { untestedProjectWarning } from '../../campaigns/gate/untested-project.ts';
+import type { Matrix } from '../../campaigns/gate/matrix.ts';
+import { namesSystem, projectStore } from '../../campaigns/gate/project-store.ts';
 import { defined } from '../../core/defined.ts';
-import { adapterHere, isUnrelatedModule } from '../../plan/user-files/system-file.ts';
 import { simulationDirectory } from '../../simulator/commands.ts';
 
 /** The flags that test the system of a config file's `fuzz` entry. Throws UsageError. */
@@ -24,19 +24,18 @@ export function fuzzedSystemFlags(
   });
 }
 
-/** The file with the name that `init` gives an adapter, unless it is application code. */
-export async function unconfiguredAdapter(): Promise<string | undefined> {
-  const adapter = adapterHere();
-  return adapter === undefined || (await isUnrelatedModule(adapter)) ? undefined : adapter;
+/** Adds the project's store to flags that name no system. Throws UsageError. */
+export async function withProjectStore<Flags extends object>(
+  flags: Flags,
+  configPath?: string,
+): Promise<Flags & { readonly system?: string | undefined }> {
+  if (namesSystem(flags) || simulationDirectory() !== undefined) return flags;
+  return { ...flags, ...defined({ system: await projectStore({ configPath }) }) };
 }
 
-/** `register` names both a workload and the default system, so it is easy to test the built-in register by accident. */
-export async function warnOfUntestedAdapter({
-  system,
-  bin,
-  mutant,
-}: Partial<Record<'system' | 'bin' | 'mutant', string | undefined>>): Promise<void> {
-  if ((system ?? bin ?? mutant ?? simulationDirectory()) !== undefined) return;
-  const warning = await untestedProjectWarning();
-  if (warning !== undefined) process.stderr.write(`${warning}\n`);
+/** Adds the project's store to a test that names no system. Throws UsageError. */
+export async function withProjectAxis(matrix: Matrix, configPath: string | undefined): Promise<Matrix> {
+  if (matrix.axes.system !== undefined) return matrix;
+  const { system } = await withProjectStore(matrix.flags, configPath);
+  return system === undefined ? matrix : { ...matrix, axes: { ...matrix.axes, system: [system] } };
 }

@@ -72,12 +72,14 @@ it("Faultline's repository has no adapter among its sources, and refers to its o
   expect(() => refuseOwnRegister({ system: './store.mjs' })).not.toThrow();
 });
 
-it('a gate of the built-in register is called that, also once the project has an adapter', async () => {
+it('a gate of the built-in register is called that, and is refused once the project has an adapter', async () => {
   const { run, config } = await project();
   expect((await run('init --ci github')).stderr).toContain("gates Faultline's built-in register");
   expect(await readFile(config, 'utf8')).toMatch(/^\/\/ This gate tests Faultline's built-in register/);
   await writeFile(join(dirname(config), 'mine.mjs'), adapter);
-  expect((await run('gate --fuzz none --dry-run')).stderr).toMatch(/your own system: .* not \.\/mine\.mjs/);
+  expect((await run('gate --fuzz none --dry-run')).stderr).toMatch(
+    /cannot tell .* add --system \.\/mine\.mjs/,
+  );
 });
 
 it('an edited configuration stays, with a warning', async () => {
@@ -102,15 +104,14 @@ it.each(['test --seed 1', 'gate'])(
 );
 
 it.each([
-  ['gate register', false],
-  ['gate --env sim', false],
+  ['gate register --system register', false],
+  ['gate register', true],
   ['gate', true],
   ['gate store --seeds 1', true],
 ])('after init etcd, %s tests the copy: %s', async (command, testsCopy) => {
   const { run } = await project();
   await run('init etcd');
-  const { stdout, stderr } = await run(`${command} --dry-run`);
+  const { stdout } = await run(`${command} --dry-run`);
   expect(stdout).toContain('faultline test register');
   expect(stdout.includes('--system ./etcd.mjs')).toBe(testsCopy);
-  expect(stderr.includes('built-in register, not ./etcd.mjs')).toBe(!testsCopy);
 });

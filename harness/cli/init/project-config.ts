@@ -53,7 +53,8 @@ export async function storeForWorkflow(
 }
 
 function bundledStore(entry: SystemEntry): GatedStore {
-  if (entry.name === 'register') return { system: undefined };
+  // Beside an adapter, a configuration that names no system would be for that adapter.
+  if (entry.name === 'register') return { system: findAdapters().length > 0 ? entry.name : undefined };
   return { system: entry.name, needsDocker: true, bundled: firstTestOf(entry) };
 }
 
@@ -104,11 +105,12 @@ export function gateWarnings(adapters: readonly string[]): readonly string[] {
     return ungated.map(
       (adapter) => `No configuration was written for ${adapter}, since this project has ${adapterHere()}`,
     );
-  if (ungated.length > 0)
+  const namesSystem = /\b(?:system|bin|from|require)\b/.test(configCode());
+  if (ungated.length > 0 && (namesSystem || ungated[0] !== adapterHere()))
     return [
-      `warning: ${config} does not name ${ungated.join(' or ')}, so the gate tests another system; to change that, set system: '${ungated[0]}' in that file`,
+      `warning: ${config} does not name ${ungated.join(' or ')}, so the gate does not test it; to change that, set system: '${ungated[0]}' in that file`,
     ];
-  if (/\b(?:system|bin|from|require)\b/.test(configCode())) return [];
+  if (namesSystem || adapters.length > 0) return [];
   return [
     `warning: no adapter was found, so ${config} gates Faultline's built-in register, not your system; write an adapter with "faultline init", or name yours with --system`,
   ];

@@ -11,7 +11,7 @@
 //     expectedViolations: [
 //       { signature: 'invariant: term-decreased', reason: 'hashicorp/raft#695', until: 'YYYY-MM-DD' },
 //     ],
-//   Remove `fallback: true` from that file, or else `faultline fuzz` ignores it. The rarer symptoms
+//   A command with `--system` ignores that file while it has `fallback: true`. The rarer symptoms
 //   stay red, and only a fix in the library ends them. A bug in your storage can look the same.
 //
 // https://github.com/hashicorp/raft/issues/696: a leadership transfer never ends.
