@@ -60,6 +60,13 @@ runs:
         path: |
           ${{ steps.results.outputs.path }}
           !${{ steps.results.outputs.path }}/**/latest
+          !${{ steps.results.outputs.path }}/**/nodes/*/*/**/*
+          !${{ steps.results.outputs.path }}/**/nodes/*/data.tar.gz
+          !${{ steps.results.outputs.path }}/**/nodes/*/core
+          !${{ steps.results.outputs.path }}/**/nodes/*/core.*
+          !${{ steps.results.outputs.path }}/**/nodes/*/*.core
+          !${{ steps.results.outputs.path }}/**/nodes/*/*.hprof
+          !${{ steps.results.outputs.path }}/debug
         if-no-files-found: ignore
 branding:
   icon: activity

@@ -41,4 +41,10 @@ jobs:
           path: |
             faultline-runs/gate
             !faultline-runs/gate/**/latest
+            !faultline-runs/gate/**/nodes/*/*/**/*
+            !faultline-runs/gate/**/nodes/*/data.tar.gz
+            !faultline-runs/gate/**/nodes/*/core
+            !faultline-runs/gate/**/nodes/*/core.*
+            !faultline-runs/gate/**/nodes/*/*.core
+            !faultline-runs/gate/**/nodes/*/*.hprof
           if-no-files-found: error

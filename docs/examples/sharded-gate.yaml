@@ -18,6 +18,12 @@ jobs:
           path: |
             faultline-runs/gate
             !faultline-runs/gate/**/latest
+            !faultline-runs/gate/**/nodes/*/*/**/*
+            !faultline-runs/gate/**/nodes/*/data.tar.gz
+            !faultline-runs/gate/**/nodes/*/core
+            !faultline-runs/gate/**/nodes/*/core.*
+            !faultline-runs/gate/**/nodes/*/*.core
+            !faultline-runs/gate/**/nodes/*/*.hprof
   verdict:
     needs: gate
     if: always()

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readPages, root } from '../repository/documents.fixture.ts';
 import { canLintWorkflows, lintWorkflows } from './actionlint.fixture.ts';
-import { allowNamespaces, type Project, renameForUpload, workflowFile } from './ci-files.ts';
+import { allowNamespaces, type Project, privateFiles, renameForUpload, workflowFile } from './ci-files.ts';
 import { packageManagers } from './package-managers.ts';
 
 let directory: string;
@@ -84,4 +84,12 @@ it.each([
     env: { FAULTLINE_RUN: run, GITHUB_OUTPUT: output },
   });
   expect(await readFile(output, 'utf8')).toBe(`path=${join(directory, out)}\n`);
+});
+
+it('no workflow uploads a data directory or a core file', async () => {
+  const project = projects[0] as Project;
+  const files = ['action.yml', '.github/workflows/gate.yml', 'docs/examples/sharded-gate.yaml'];
+  const texts = await Promise.all(files.map((file) => readFile(join(root, file), 'utf8')));
+  for (const text of [...texts, workflowFile('github', project).text, workflowFile('gitlab', project).text])
+    for (const pattern of privateFiles) expect(text).toContain(`/${pattern}\n`);
 });

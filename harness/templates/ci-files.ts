@@ -96,6 +96,11 @@ export function renameForUpload(directory: string): string {
   return `[ ! -d ${directory} ] || find ${directory} -depth -name '*[:"<>|*?]*' -execdir sh -c ${rename} {} \\;`;
 }
 
+/** A node's subdirectories have its data, and these files its data or memory. Faultline cannot mask the secrets in them. */
+export const privateFiles = ['*/**/*', 'data.tar.gz', 'core', 'core.*', '*.core', '*.hprof'].map(
+  (name) => `**/nodes/*/${name}`,
+);
+
 /** Works with and without a package.json, so that the workflow survives adding one. */
 function installScript({ packageManager }: Project): readonly string[] {
   const { lockFiles, install, installLocked, add, faultline } = packageManagers[packageManager];
@@ -142,6 +147,7 @@ function githubWorkflow(project: Project): string {
         run: |
 ${indented(installScript(project), 10)}`;
   const [corpus, results] = [fromRoot(project, 'faultline-corpus'), fromRoot(project, 'faultline-runs/gate')];
+  const excluded = ['**/latest', ...privateFiles].map((files) => `!${results}/${files}`);
   const defaults =
     project.directory === undefined
       ? ''
@@ -192,8 +198,7 @@ ${setup.join('')}${install}      - name: Build the store
           name: faultline
           path: |
             ${results}
-            !${results}/**/latest
-`;
+${indented(excluded, 12)}`;
 }
 
 function gitlabPipeline(project: Project): string {
@@ -212,6 +217,8 @@ function gitlabPipeline(project: Project): string {
   const install = locksFaultline
     ? `    - ${installLocked}\n`
     : `    - |\n${indented(installScript(project), 6)}`;
+  const results = fromRoot(project, 'faultline-runs/gate');
+  const excluded = privateFiles.map((files) => `- ${quoted(`${results}/${files}`)}`);
   return `# The simulator needs a privileged runner, such as GitLab.com's hosted runners${project.needsDocker ? ', and so does Docker-in-Docker' : ''}.
 # On a runner that cannot simulate, the gate is unknown if its \`fuzz\` entry has \`environment: 'sim'\`.
 # Without that setting, it fuzzes in real time instead, and can pass without testing power loss.
@@ -226,8 +233,9 @@ ${setup}${install}    # Builds the store.
   artifacts:
     when: always
     paths:
-      - ${quoted(fromRoot(project, 'faultline-runs/gate'))}
-    reports:
+      - ${quoted(results)}
+    exclude:
+${indented(excluded, 6)}    reports:
       junit: ${quoted(fromRoot(project, 'faultline-runs/gate/20*/junit.xml'))}
 
 # Explores fresh seeds, and first reruns the trials that failed on earlier nights.
