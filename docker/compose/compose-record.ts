@@ -3,9 +3,10 @@
 
 import { createHash } from 'node:crypto';
 import { defined } from '../../harness/core/defined.ts';
+import { isCredentialName } from '../../harness/core/secrets/find-secrets.ts';
+import { masked } from '../../harness/core/secrets/known-secrets.ts';
 import { decryptFromHere, encryptForHere } from '../../harness/core/started-here.ts';
 import type { ComposeConfig } from './compose-config.ts';
-import { masked } from './mask-values.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -97,8 +98,7 @@ export function changedParts(before: ComposeRecord, after: ComposeRecord): reado
 /** CI often gives each job its own credentials, so shards may differ in those. */
 export function shardVariables(variables: Variables): Variables {
   const isCredential = ([name, value]: readonly [string, string]): boolean =>
-    /pass|pwd|secret|token|key|credential|auth|private|cookie|dsn/i.test(name) ||
-    /:\/\/[^/@\s]*:[^/@\s]+@/.test(value);
+    isCredentialName(name) || /:\/\/[^/@\s]*:[^/@\s]+@/.test(value);
   return mapValues(
     Object.fromEntries(Object.entries(variables).filter((each) => !isCredential(each))),
     checksumOf,

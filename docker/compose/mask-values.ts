@@ -1,8 +1,7 @@
 // Hides a project's values in what Faultline quotes of its messages and files. Any value may be a secret.
 
 import querystring from 'node:querystring';
-
-export const masked = '***';
+import { masked } from '../../harness/core/secrets/known-secrets.ts';
 
 /** Shorter values, such as `no` or `1`, occur everywhere. */
 const minLength = 4;

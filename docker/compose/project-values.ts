@@ -3,6 +3,11 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { parseEnv } from 'node:util';
+import {
+  passwordsIn,
+  secretsOfCredential,
+  secretsOfVariable,
+} from '../../harness/core/secrets/find-secrets.ts';
 import type { ComposeConfig } from './compose-config.ts';
 import type { ResolvedProject, Variables } from './compose-record.ts';
 import { bindPaths } from './service-mounts.ts';
@@ -66,6 +71,30 @@ export function knownValues({ config, directory, variables }: ResolvedProject): 
     ...Array.from(dotEnv.matchAll(/=(\S+)/g), ([, value]) => value),
     ...Object.values(config.secrets ?? {}).map(({ file }) => file && readSettings(file)),
   ].filter((value) => typeof value === 'string');
+}
+
+/** Those of its values that are evidently secrets. */
+export function secretsOfProject({ config, directory, variables }: ResolvedProject): readonly string[] {
+  const services = Object.values(config.services ?? {});
+  const settings = [
+    variables,
+    parseEnv(readSettings(join(directory, '.env'))),
+    ...services.flatMap(({ environment, build }) => [environment ?? {}, build?.args ?? {}]),
+  ];
+  const commands = services.flatMap(({ entrypoint, command, healthcheck }) => [
+    entrypoint,
+    command,
+    healthcheck?.test,
+  ]);
+  return [
+    ...settings
+      .flatMap(Object.entries)
+      .flatMap(([name, value]) => secretsOfVariable(name, String(value ?? ''))),
+    ...commands.flatMap((words) => passwordsIn(words?.join(' ') ?? '')),
+    ...Object.values(config.secrets ?? {}).flatMap(({ file }) =>
+      file ? secretsOfCredential(readSettings(file)) : [],
+    ),
+  ];
 }
 
 /** Empty unless it is a small, readable file. */

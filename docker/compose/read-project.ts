@@ -9,7 +9,7 @@ import { type ComposeConfig, parseComposeConfig } from './compose-config.ts';
 import { type ComposeRecord, composeRecord, shardVariables, type Variables } from './compose-record.ts';
 import { composeServices, type Service } from './compose-services.ts';
 import { maskOf } from './mask-values.ts';
-import { knownValues, resolvedProject } from './project-values.ts';
+import { knownValues, resolvedProject, secretsOfProject } from './project-values.ts';
 import { findRefusals, type Refusal } from './refusals.ts';
 import { ignoredKeysWarnings, replacedResourcesWarnings } from './service-keys.ts';
 import { bindPaths, nestedMountsWarning } from './service-mounts.ts';
@@ -19,6 +19,7 @@ export interface Project {
   /** Why Faultline must not start the project. It can still test a running one. */
   readonly refusals: readonly Refusal[];
   readonly warnings: readonly string[];
+  readonly secrets: readonly string[];
 }
 
 export interface RecordedProject extends Project {
@@ -59,6 +60,7 @@ export async function readProject(
         ? []
         : `the run assigns its own addresses: static ones (${addresses.join(', ')}) are replaced in commands and variables, but not in files`,
     ].flat(),
+    secrets: [...new Set(secretsOfProject(resolved))],
     record: composeRecord(resolved),
     mask: maskOf(
       knownValues(resolved),

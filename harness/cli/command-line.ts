@@ -3,6 +3,7 @@
 
 import { exitCodes } from '../core/exit-codes.ts';
 import { exitWith, guardProcess, settleExitCode, unfinishedCode } from '../core/process/exit-guard.ts';
+import { maskStream } from '../core/secrets/known-secrets.ts';
 import { servingVariable } from '../simulator/commands.ts';
 import { reportError } from '../terminal/report-error.ts';
 import { adoptFirstLine } from './container/first-line.ts';
@@ -33,6 +34,8 @@ function fail(error: unknown): void {
 }
 
 guardProcess('the command');
+// Standard output has only results, which are made of masked texts.
+maskStream(process.stderr);
 process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 // If the reader of the output leaves early (`faultline test … | head`), the run continues, and its exit code still counts.

@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import type { TestTask } from '../campaigns/runner/test-runner.ts';
 import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { exitWith } from '../core/process/exit-guard.ts';
+import { maskSecrets, maskStream } from '../core/secrets/known-secrets.ts';
 import { watchSimulatedNodes } from '../core/stuck-code/watch-stuck-code.ts';
 import { flushOutput, sendNote, serveTasks } from '../core/workers/serve-tasks.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
@@ -35,7 +36,9 @@ async function runTask(task: TestTask): Promise<number> {
   if (command === 'replay') return replayTrial(file, task.directory);
   const argv = withCommonSpellings(task.argv, [testSyntax.name]);
   const args = parseArgs(testSyntax, argv.slice(1), (note) => process.stderr.write(`${note}\n`));
-  return testCommand(args, { name: basename(task.directory), out: dirname(task.directory) }, sendNote);
+  return testCommand(args, { name: basename(task.directory), out: dirname(task.directory) }, (text) =>
+    sendNote(maskSecrets(text)),
+  );
 }
 
 async function exit(code: number): Promise<void> {
@@ -43,6 +46,9 @@ async function exit(code: number): Promise<void> {
   exitWith(code);
 }
 
+// Both are saved in the gate's directory.
+maskStream(process.stdout);
+maskStream(process.stderr);
 process.on('uncaughtException', (error) => void exit(reportError(error)));
 process.on('unhandledRejection', (error) => void exit(reportError(error)));
 serveTasks(

@@ -3,6 +3,7 @@
 
 import type { HarnessMeasures } from '../api/run.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
+import { maskLogs } from '../run-directory/mask-logs.ts';
 import { makeRunDirectory, RunDirectory, type RunKeeper } from '../run-directory/run-directory.ts';
 import {
   type Cluster,
@@ -57,6 +58,10 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     (error: unknown) => ({ error }),
   );
   state.directory.closeHistory();
+  const { path } = state.directory;
+  // The simulator writes its nodes' logs until it exits.
+  if (path !== undefined && plan.environment.simulatesController !== true)
+    maskLogs(path, (text) => state.warn(text));
   if ('error' in ending) state.fail(ending.error);
   const runControl = (control: TestPlan) => runTest(control, { ...options, observer: {} });
   return { run: await concludeRun(plan, state, ending, runControl), directory: state.directory };

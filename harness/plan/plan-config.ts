@@ -4,6 +4,7 @@ import { actions } from '../../checkers/actions/steps.ts';
 import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
+import { addPublicNames } from '../core/secrets/known-secrets.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
@@ -16,7 +17,7 @@ import { planTest } from './plan-test.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
 import { unusedImageWarnings, withImageEnvironment } from './system-image.ts';
-import { secretMask } from './user-files/mask-secrets.ts';
+import { previewMask } from './user-files/preview-mask.ts';
 import {
   isStoreFile,
   isSystemFile,
@@ -55,6 +56,7 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
   const tested = withSavedConfig(planTest(loaded), given);
+  addPublicNames([tested.system.name, ...tested.summary.nodes]);
   const ignored = [
     ...ignoredSettingWarnings(config, tested.summary),
     ...unusedImageWarnings(tested, config),
@@ -117,7 +119,7 @@ async function planExact(config: TestConfig, recorded: PlanSummary | undefined):
 
 function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {
   const config = toSavedConfig({ ...given, seed: plan.summary.seed });
-  const mask = secretMask(config, plan.system.compose);
+  const mask = previewMask(config, plan.system.compose);
   const maskSecrets = (text: string): string =>
     Buffer.from(mask(Buffer.from(text).toString('latin1')), 'latin1').toString();
   if (config === undefined) return { ...plan, maskSecrets };

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
 import type { Node } from '../core/environment.ts';
+import { maskSecrets } from '../core/secrets/known-secrets.ts';
 import { fileInDirectory } from '../run-directory/file-in-directory.ts';
 import type { NodeMark } from './watched-nodes.ts';
 
@@ -27,7 +28,8 @@ export function addMark(node: Node, text: string): () => void {
   const id = (counts.get(node) ?? 0) + 1;
   counts.set(node, id);
   if (log === undefined || id > maxMarksPerNode) return () => {};
-  const shown = id === maxMarksPerNode ? 'further marks are not recorded' : text.slice(0, maxTextLength);
+  const shown =
+    id === maxMarksPerNode ? 'further marks are not recorded' : maskSecrets(text).slice(0, maxTextLength);
   const append = (): void => {
     const line = JSON.stringify({ id, wallMs: Date.now(), text: shown });
     // A timer may end a period after the run, when its directory has been removed.

@@ -8,6 +8,7 @@ import { formatOp } from '../../checkers/history/json-lines/operation-json.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { EnvironmentError } from '../core/errors.ts';
 import { writeErrorText } from '../core/full-disk.ts';
+import { maskTexts } from '../core/secrets/known-secrets.ts';
 import { link, replaceJson, stampOf } from './series-directory.ts';
 
 const FLUSH_MS = 250;
@@ -59,7 +60,9 @@ export class RunDirectory implements RunKeeper {
 
   /** Records a fault on disk before it is injected, to explain what a killed controller leaves behind. */
   intend(intent: object): void {
-    appendFileSync(join(this.path, 'faults.jsonl'), `${JSON.stringify(intent)}\n`, { flush: true });
+    appendFileSync(join(this.path, 'faults.jsonl'), `${JSON.stringify(maskTexts(intent))}\n`, {
+      flush: true,
+    });
   }
 
   /** Synchronous, so that it works while a process crashes. */

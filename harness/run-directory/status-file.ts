@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { UsageError } from '../core/errors.ts';
 import { writeErrorText } from '../core/full-disk.ts';
+import { maskTexts } from '../core/secrets/known-secrets.ts';
 import type { StatusLine } from '../facts/status-lines.ts';
 import { fileInDirectory } from './file-in-directory.ts';
 
@@ -38,7 +39,11 @@ export function statusWriter(directory: string, onError: (error: Error) => void)
   let isBroken = false;
   return (line) => {
     try {
-      if (!isBroken) appendFileSync(join(directory, fileName), `${JSON.stringify(line)}\n`);
+      if (!isBroken)
+        appendFileSync(
+          join(directory, fileName),
+          `${JSON.stringify('error' in line ? maskTexts(line) : line)}\n`,
+        );
     } catch (cause) {
       isBroken = true;
       onError(new Error(`cannot write ${fileName}: ${writeErrorText(cause)}`, { cause }));

@@ -2,8 +2,8 @@
 
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { systemOfConfig } from '../../plan/system-image.ts';
-import { secretMask } from '../../plan/user-files/mask-secrets.ts';
+import { previewMask } from '../../plan/user-files/preview-mask.ts';
 
 export async function secretMaskOf(config: SavedConfig): Promise<(text: string) => string> {
-  return secretMask(config, (await systemOfConfig(config))?.compose);
+  return previewMask(config, (await systemOfConfig(config))?.compose);
 }

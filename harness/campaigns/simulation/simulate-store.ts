@@ -22,6 +22,7 @@ import { variablesNamedIn } from '../../plan/user-files/named-variables.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import { saveComposeRecord } from '../../run-directory/compose-record.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
+import { maskLogs } from '../../run-directory/mask-logs.ts';
 import { provenance } from '../../run-directory/provenance.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { makeRunDirectory } from '../../run-directory/run-directory.ts';
@@ -155,6 +156,7 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
       else reason ??= own;
     },
   });
+  maskLogs(runDirectory, onLine);
   const failure = reason ?? 'the simulator exited without giving a reason';
   const hasFailed = ended.exitCode === simulatorFailure;
   if (!existsSync(join(runDirectory, 'run.json'))) {

@@ -95,7 +95,8 @@ it.each([
     expect.anything(),
   );
   const directory = await project(files);
-  for (const command of ['fuzz', 'scorecard']) expect((await directory.start(command)).stderr).toContain(message);
+  for (const command of ['fuzz', 'scorecard'])
+    expect((await directory.start(command)).stderr).toContain(message);
 });
 
 it.each([
@@ -109,6 +110,12 @@ it.each([
 
 it('a workload selects the tests that include it', async () => {
   const tests = { a: { workload: ['register', 'set'], nodes: 3 }, b: { workload: 'counter', nodes: 5 } };
-  const { stdout } = await (await project(config({ tests }))).start('gate', 'set', '--system', 'register', '--dry-run');
+  const { stdout } = await (await project(config({ tests }))).start(
+    'gate',
+    'set',
+    '--system',
+    'register',
+    '--dry-run',
+  );
   expect(stdout.trim().split('\n')).toEqual([expect.stringMatching(/test set .*--nodes 3/)]);
 });

@@ -4,6 +4,7 @@ import { defined } from '../../core/defined.ts';
 import { EnvironmentError, ImpossibleFaultError } from '../../core/errors.ts';
 import { localhostOptions } from '../../core/localhost-routes.ts';
 import { clientNodes } from '../../core/roles.ts';
+import { maskTexts } from '../../core/secrets/known-secrets.ts';
 import { realTime } from '../../core/time/run-time.ts';
 import { faultNeeds, needsOfRunning } from '../../nemesis/registry.ts';
 import type { RunState } from '../state/run-state.ts';
@@ -30,7 +31,7 @@ export async function startEnvironment(plan: TestPlan, state: RunState): Promise
     ...(state.observer.onStep !== undefined && { onStep: (text: string) => state.observer.onStep?.(text) }),
     directory: state.directory.path ?? '',
     signal: state.signal,
-    onUnexpectedExit: (exit) => exits.onExit(exit),
+    onUnexpectedExit: (exit) => exits.onExit(maskTexts(exit)),
     onLost: (reason) => state.abort(new EnvironmentError(`lost contact with the cluster: ${reason}`)),
     onMisuse: (error) => state.abort(error),
   });

@@ -2,6 +2,7 @@
 
 import { addedField } from '../../../checkers/history/added-calls.ts';
 import { defined } from '../../core/defined.ts';
+import { maskSecrets } from '../../core/secrets/known-secrets.ts';
 import { settingFacts } from '../../verdict/notes/unused-settings.ts';
 import type { Observations } from '../state/run-state.ts';
 import type { RunningTest } from '../state/running-test.ts';
@@ -11,7 +12,9 @@ import type { Observer } from './observer.ts';
 export function observeUsage({ plan, environment }: RunningTest): Observer {
   return readAfterStop(() => {
     const commandWords =
-      plan.environment.simulatesController === true ? plan.system.commandWords() : undefined;
+      plan.environment.simulatesController === true
+        ? plan.system.commandWords().map((word) => maskSecrets(word))
+        : undefined;
     return defined({ messageCounts: environment.messageCounts?.(), commandWords });
   });
 }

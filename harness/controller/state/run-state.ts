@@ -18,6 +18,7 @@ import { EnvironmentError, FailedStartError, ImpossibleFaultError, UsageError } 
 import { writeErrorText } from '../../core/full-disk.ts';
 import { awaiting } from '../../core/process/exit-guard.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
+import { maskSecrets, maskTexts } from '../../core/secrets/known-secrets.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
 import { adds } from '../../facts/additions.ts';
@@ -38,6 +39,7 @@ import type { Verdict } from '../../verdict/ending.ts';
 import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
 import { ClientBugs } from '../../verdict/notes/client-bugs.ts';
 import { type FailFast, failFast } from './fail-fast.ts';
+import { maskOp } from './mask-op.ts';
 import { overload, overloadNote } from './overload-note.ts';
 import { type Interruption, isLostWithJob, isStoppedWithJob } from './stopped-job.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
@@ -157,7 +159,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   }
 
   /** Records an op in memory for the checker and on disk in case of a crash, and notifies observers. */
-  record(op: Op): void {
+  record(given: Op): void {
+    const op = maskOp(given, this.#plan.summary.checker?.checker === actions);
     this.#history.append(op);
     const userError = op.error && this.#clientBugs.add(op.error);
     if (userError !== undefined) this.observer.note?.(userError);
@@ -212,12 +215,12 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
 
   problem(stage: string, error: unknown): void {
     const { node, log = [] } = error instanceof EnvironmentError ? error : {};
-    const message = errorMessage(error);
+    const message = maskSecrets(errorMessage(error));
     this.problems.push({
       stage,
       message,
       ...(node === undefined ? {} : { node }),
-      ...(log.length === 0 ? {} : { log }),
+      ...(log.length === 0 ? {} : { log: maskTexts(log) }),
       ...(error instanceof ImpossibleFaultError && { impossibleFault: error.fault }),
       ...(error instanceof FailedStartError && { isFailedStart: true }),
     });
@@ -269,7 +272,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   /** It has no exits if the environment was lost. Those are listed as problems. */
   get facts(): RecordedFacts & Observations {
     const exits = this.#lost === undefined ? this.exits.filter((exit) => !this.#isStoppedWithJob(exit)) : [];
-    return { ...this.seen, exits };
+    return { ...maskTexts(this.seen), exits };
   }
 
   #isStoppedWithJob(exit: RecordedExit): boolean {
@@ -328,12 +331,12 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   ): TestRun {
     const { summary: plan, checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes } = this.#plan;
     const { path } = this.directory;
-    const { messageCounts, heldAtEnd } = this.seen;
+    const { messageCounts, heldAtEnd } = this.facts;
     this.#noteEffectsOfSignal();
     const interrupted = this.signal.aborted;
     const partial = this.ending.aborted || measures === undefined;
     this.#isComplete = !partial;
-    const endedEarly = this.failFast?.found();
+    const endedEarly = maskTexts(this.failFast?.found());
     const verdict = conclude({
       result,
       problems: this.problems,
@@ -346,7 +349,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
         repetition: { command: shellWords(['faultline', 'check', path]), timeMs, memoryBytes },
       }),
     });
-    const notes = [
+    const notes = maskTexts([
       ...(this.#plan.notes ?? []),
       ...this.#warnings,
       ...this.#causes(verdict),
@@ -354,7 +357,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...remarks,
       ...this.#clientBugs.notes(),
       ...(this.#uncaught?.notes() ?? []),
-    ];
+    ]);
     const ended = {
       verdict,
       stages: this.#stages,

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { isAbsolute } from 'node:path';
 import { scriptPath } from '../../core/process/script-path.ts';
 
 /** The simulation sets these itself, or has no use for them. */
@@ -20,13 +21,28 @@ export function variablesNamedIn(
   modules: readonly string[],
   environment: NodeJS.ProcessEnv = process.env,
 ): Readonly<Record<string, string>> {
+  return variablesIn(sourcesOf(modules), environment);
+}
+
+/** The texts of these modules, and of the files that they import by path. */
+export function sourcesOf(modules: readonly string[]): readonly string[] {
   const files = new Set(modules);
-  const names = new Set<string>();
+  const sources: string[] = [];
   for (const file of files) {
     const source = readFileSync(file, 'utf8');
-    for (const name of namePatterns.flatMap((pattern) => source.match(pattern) ?? [])) names.add(name);
+    sources.push(source);
     for (const imported of importedFiles(file, source)) files.add(imported);
   }
+  return sources;
+}
+
+export function variablesIn(
+  sources: readonly string[],
+  environment: NodeJS.ProcessEnv,
+): Readonly<Record<string, string>> {
+  const names = new Set(
+    sources.flatMap((source) => namePatterns.flatMap((pattern) => source.match(pattern) ?? [])),
+  );
   return Object.fromEntries(
     Object.entries(environment).flatMap(([name, value = '']) =>
       names.has(name) && !fixedVariables.includes(name) ? [[name, value]] : [],
@@ -38,7 +54,11 @@ function importedFiles(file: string, source: string): readonly string[] {
   return (source.match(importedPath) ?? []).flatMap((path) => {
     try {
       const imported = createRequire(file).resolve(path);
-      return imported.includes('/node_modules/') || imported.startsWith(scriptPath('')) ? [] : [imported];
+      return !isAbsolute(imported) ||
+        imported.includes('/node_modules/') ||
+        imported.startsWith(scriptPath(''))
+        ? []
+        : [imported];
     } catch {
       // The text was in a comment or a string.
       return [];

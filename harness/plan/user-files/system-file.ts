@@ -13,6 +13,7 @@ import { describeRefusals } from '../../../docker/compose/refusals.ts';
 import type { System as PublicSystem } from '../../api/system.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
+import { addSecrets } from '../../core/secrets/known-secrets.ts';
 import type { System } from '../../core/system.ts';
 import { isOfRunningNodes } from '../running-cluster.ts';
 import { adoptSystem } from '../user-objects/adopt.ts';
@@ -87,6 +88,7 @@ export async function systemFromFile(
   if (compose === undefined) return buildSystem(adapter, { subject, directory, image });
   const files = [compose].flat();
   const { record, mask, shardVariables, ...project } = await loadProject(files, directory);
+  addSecrets(project.secrets);
   if (!isRunning && project.refusals.length > 0)
     throw new UsageError(describeRefusals(files, project.refusals));
   const system = buildSystem(adapter, { subject, directory, image, services: project.services });

@@ -10,7 +10,9 @@ import { UsageError } from '../../core/errors.ts';
 import { awaiting } from '../../core/process/exit-guard.ts';
 import { loaderMark } from '../../core/process/project-loader.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
+import { addSecrets } from '../../core/secrets/known-secrets.ts';
 import { installHooks } from './module-hooks.ts';
+import { secretsOfModule } from './module-secrets.ts';
 import { provideFaultline } from './provide-faultline.ts';
 import { isTypeScript, load, resolve as resolveTypeScript } from './typescript-hooks.ts';
 
@@ -37,6 +39,7 @@ export async function defaultExportOf(path: string, flag: string): Promise<unkno
   hasLoaded = true;
   try {
     const text = readFileSync(path, 'utf8');
+    addSecrets(secretsOfModule(resolve(path)));
     // A file that calls `import()` may have registered a loader of its own by then.
     if (isTypeScript(path) || /\b(?:from|import)\s*['"][^'"\n]+\.[cm]?ts['"]/.test(text)) enableTypeScript();
     if (/^import (?!type\b)[^;'"]*['"]faultline['"]/m.test(text)) provideFaultline(resolve(path));

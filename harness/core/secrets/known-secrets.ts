@@ -1,0 +1,70 @@
+// The secrets of the user's files that this process has loaded. Texts from nodes and adapters are masked as they enter a run, so that its
+// verdict, its files and every report see the same text.
+
+import querystring from 'node:querystring';
+import { urlPassword } from './find-secrets.ts';
+
+export const masked = '***';
+
+const secrets = new Set<string>();
+/** A password that equals one of these is in every report anyway. */
+const publicNames = new Set(['faultline']);
+/** Undefined after a change. */
+let pattern: RegExp | undefined;
+
+export function addSecrets(values: readonly string[]): void {
+  for (const value of values) secrets.add(value);
+  pattern = undefined;
+}
+
+export function addPublicNames(names: readonly string[]): void {
+  for (const name of names) publicNames.add(name);
+  pattern = undefined;
+}
+
+/** Hides the known secrets, and the password of any URL. */
+export function maskSecrets(text: string, hide = (_secret: string): string => masked): string {
+  pattern ??= patternOf([...secrets].filter((secret) => !publicNames.has(secret)));
+  return text
+    .replaceAll(pattern, hide)
+    .replaceAll(urlPassword, (_whole, start: string, password: string) => start + hide(password));
+}
+
+/** Masks the strings in JSON data, except for single words, which may be tags. Returns the same object if it has no secret. */
+export function maskTexts<Data>(data: Data): Data {
+  if (typeof data === 'string') return /^[a-z-]*$/.test(data) ? data : (maskSecrets(data) as Data);
+  if (typeof data !== 'object' || data === null) return data;
+  const changes = Object.entries(data).flatMap(([key, value]) => {
+    const hidden: unknown = maskTexts(value);
+    return Object.is(hidden, value) ? [] : [[key, hidden] as const];
+  });
+  if (changes.length === 0) return data;
+  return Object.assign(Array.isArray(data) ? [...data] : { ...data }, Object.fromEntries(changes)) as Data;
+}
+
+/** Masks the texts that are written to the stream from now on. */
+export function maskStream(stream: NodeJS.WriteStream): void {
+  const write = stream.write.bind(stream) as (chunk: unknown, ...rest: unknown[]) => boolean;
+  stream.write = (chunk: unknown, ...rest: unknown[]): boolean =>
+    write(typeof chunk === 'string' ? maskSecrets(chunk) : chunk, ...rest);
+}
+
+function patternOf(values: readonly string[]): RegExp {
+  const spellings = [...new Set(values.flatMap(spellingsOf))].sort((a, b) => b.length - a.length);
+  const alternatives = spellings.map((text) =>
+    // A word or a number may be part of a harmless longer one.
+    /^(?:[a-z]{1,11}|\d+)$/i.test(text) ? `\\b${text}\\b` : text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'),
+  );
+  return new RegExp(alternatives.join('|') || '(?!)', 'g');
+}
+
+/** As a URL or JSON would spell it, and as it is read from a file with one character per byte. */
+function spellingsOf(secret: string): readonly string[] {
+  return [
+    secret,
+    querystring.unescape(secret),
+    querystring.escape(secret),
+    JSON.stringify(secret).slice(1, -1),
+    Buffer.from(secret).toString('latin1'),
+  ];
+}

@@ -1,0 +1,64 @@
+// Masks the secrets in what the nodes of a run have written. Each byte becomes `*`, so that recorded offsets and line numbers stay right.
+
+import { closeSync, openSync, readdirSync, readSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import { maskSecrets } from '../core/secrets/known-secrets.ts';
+
+const blockBytes = 2 ** 20;
+/** Longer than any secret's line, so that each is whole in some block. */
+const overlapBytes = 2 ** 14;
+
+/** Call this once the nodes have stopped. Data directories stay as they are. `warn` gets a line for each file that could not be masked. */
+export function maskLogs(runDirectory: string, warn: (text: string) => void): void {
+  // Faultline's own JSON Lines files were masked before they were written.
+  for (const file of filesIn(join(runDirectory, 'nodes'), 1).filter((path) => !path.endsWith('.jsonl'))) {
+    try {
+      maskFile(file);
+    } catch (error) {
+      warn(`secrets could not be masked in ${file}: ${(error as Error).message}`);
+    }
+  }
+}
+
+/** Follows no link, which a node could have pointed anywhere. */
+function filesIn(directory: string, depth: number): readonly string[] {
+  try {
+    return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
+      const path = join(directory, entry.name);
+      if (entry.isFile()) return path;
+      return entry.isDirectory() && depth > 0 ? filesIn(path, depth - 1) : [];
+    });
+  } catch {
+    // The run ended before it had nodes.
+    return [];
+  }
+}
+
+function maskFile(path: string): void {
+  const isLog = /\.(?:txt|log)$/.test(path);
+  const block = Buffer.allocUnsafe(blockBytes);
+  const descriptor = openSync(path, 'r');
+  try {
+    for (let at = 0; ; at += blockBytes - overlapBytes) {
+      const length = readSync(descriptor, block, 0, blockBytes, at);
+      const text = block.toString('latin1', 0, length);
+      // Such as a core file or an archive.
+      if (!isLog && text.includes('\0')) return;
+      const hidden = maskSecrets(text, (secret) => '*'.repeat(secret.length));
+      if (hidden !== text) overwrite(path, hidden, at);
+      if (length < blockBytes) return;
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** Opens the file only now, because one without secrets may be read-only. */
+function overwrite(path: string, text: string, at: number): void {
+  const descriptor = openSync(path, 'r+');
+  try {
+    writeSync(descriptor, text, at, 'latin1');
+  } finally {
+    closeSync(descriptor);
+  }
+}
