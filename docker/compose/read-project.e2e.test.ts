@@ -109,7 +109,7 @@ networks: { edge: { external: true } }`);
       service('privileged: false, labels: [x], tty: true, x-y: 1, mem_limit: 1g, cap_add: [NET_ADMIN]'),
     );
     expect(refusals).toEqual([]);
-    expect(warnings).toEqual([expect.stringMatching(/ignored: a.cap_add, a.mem_limit$/)]);
+    expect(warnings).toEqual([expect.stringMatching(/ignored: a.cap_add$/)]);
   });
 
   it('shares only what several nodes mount and one can write', async () => {

@@ -15,10 +15,13 @@ const irrelevant =
   build.cache_from build.cache_to build.labels
   build.tags deploy.mode deploy.labels deploy.placement deploy.update_config deploy.rollback_config`);
 
-/** Resource limits and rights. Nodes run with Docker's defaults instead, and `cap_add: NET_ADMIN` could undo a partition. */
-const dropped =
-  wordSet(`cap_add cap_drop security_opt read_only cpus cpu_shares cpuset mem_limit mem_reservation memswap_limit
-  pids_limit shm_size deploy.resources`);
+/** Nodes run with Docker's default limits and rights. A service that works with these restrictions also works without them. */
+const restrictions =
+  wordSet(`cap_drop read_only cpus cpu_shares cpuset mem_limit mem_reservation memswap_limit pids_limit
+  deploy.resources`);
+
+/** A service may fail without these, but `cap_add: NET_ADMIN` could undo a partition. */
+const dropped = wordSet('cap_add security_opt shm_size');
 
 const hasKeysOfItsOwn = wordSet('build deploy post_start');
 
@@ -33,7 +36,7 @@ const ignored: Readonly<Record<string, ReadonlySet<string>>> = {
 
 /** The keys that Faultline neither supports nor ignores. */
 export function unsupportedKeys(service: ServiceConfig): readonly string[] {
-  const known = [supported, irrelevant, ...Object.values(ignored)];
+  const known = [supported, irrelevant, restrictions, ...Object.values(ignored)];
   return keysOf(service).filter((key) => !known.some((keys) => keys.has(key)));
 }
 

@@ -242,20 +242,10 @@ it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
     [read({ a: 9 }), read({ a: 8 }), ['transfer', { from: 'a', to: 'b', amount: 1 }], read({ a: 7, b: 1 })],
     /^INVALID: wrong total: the reads disagree, with a total of 9 in 1 read and 8 in 2 reads/,
   ],
-  [
-    'an answer about another error',
-    '--assume answer:no-rows',
-    [['write', 4], read(4)],
-    /^VALID[^]*answer:no-rows has no effect/,
-  ],
+  ['an answer about another error', '--assume answer:no-rows', [['write', 4], read(4)], /^VALID/],
   ['two starts', '--initial 0 --assume starts-empty', [read()], /^refused: .*contradict/],
   ["Elle's name for transactions", '--model list-append', [txn(['r', 1, []])], /^refused: .*need no model/],
-  [
-    'threads for transactions',
-    '--threads 0',
-    [txn(['w', 1, 1], ['r', 1, 1])],
-    /^VALID[^]*--threads has no effect/,
-  ],
+  ['threads for transactions', '--threads 0', [txn(['w', 1, 1], ['r', 1, 1])], /^VALID/],
   ['an unknown answer', '--assume sorted-page', [read()], /^refused: --assume: .*sorted-pages/],
   ['both answers', '--assume sorted-pages,unsorted-pages', [read()], /^refused: .*contradict/],
 ])('%s', async (_name, flags, lines, expected) => {

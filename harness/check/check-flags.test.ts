@@ -21,8 +21,8 @@ it.each<[flags: string, lines: Line[], expected: RegExp]>([
   ['--workload g-set --initial [4]', [read([4])], /^refused: --initial: /],
   ['--initial [4]', [appends], /^refused: --initial: lists/],
   ['--workload set --nil-reads unknown', [['add', 1], read(), read([1])], /^VALID/],
-  ['--workload ids --nil-reads unknown', [['generate', _, 1]], /^VALID[^]*--nil-reads has no effect/],
-  ['--workload ids --algorithm search', [['generate', _, 1]], /^VALID[^]*--algorithm has no effect/],
+  ['--workload ids --nil-reads unknown', [['generate', _, 1]], /^VALID/],
+  ['--workload ids --algorithm search', [['generate', _, 1]], /^VALID/],
   ['--workload append', [read()], /^refused: --workload: h has no transactions/],
 ])('%s', async (flags, lines, expected) => {
   expect(await checkText(jsonLines(...lines), flags)).toMatch(expected);

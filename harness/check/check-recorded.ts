@@ -40,12 +40,7 @@ import { bankFrom, hasVersions, isModelFile, modelOf, requestedModel, startOf } 
 import { suggestIndefinite } from './suggest-indefinite.ts';
 import { hasBroadcasts, rejectUnknownCalls } from './suggest-models.ts';
 import { suggestingDuplicates, suggestingWeakerCheck } from './suggest-weaker-check.ts';
-import {
-  refuseAllow,
-  reportReadOptions,
-  reportSearchOptions,
-  reportUnusedAnswers,
-} from './unused-options.ts';
+import { refuseAllow, refuseOrders, refuseReadOptions } from './unused-options.ts';
 
 /** `mayBeQueue`: the model was inferred from push and pop. */
 export async function checkRecorded(
@@ -69,8 +64,8 @@ export async function checkRecorded(
   const checkedBy = model === undefined ? spec : ({ checker: 'linearizable', model: model.name } as const);
   const used = checkedBy ?? { checker: 'custom', file: requested.checker ?? '' };
   refuseAllow(requested, checkedBy === undefined ? 'custom' : objectOf(checkedBy));
-  reportSearchOptions(used, requested, listener);
-  reportReadOptions(used, requested, hasReads(named.history), listener);
+  refuseOrders(used, listener);
+  refuseReadOptions(used, requested);
   if (checkedBy === undefined) {
     const checker = (await import('../plan/user-files/custom-checker.ts')).customChecker(
       requested.checker ?? '',
@@ -90,7 +85,6 @@ export async function checkRecorded(
         { model: entry, reading, orders },
         { ...requested, ...start },
       );
-      if (reading.assumed.length === 0) reportUnusedAnswers(reading, asRecorded, listener);
       // The budget starts once the file is read, and covers all readings.
       budget ??= budgetOf(requested, listener);
       const result = await checkSafely(prepared.checker, prepared.loaded.history.withTimes(), budget, {

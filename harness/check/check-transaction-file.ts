@@ -37,7 +37,7 @@ import { budgetOf, type CheckFileOptions, type CheckListener } from './check-fil
 import { checkLoadedHistory, type Remarks } from './check-loaded-history.ts';
 import { type NotedResult, noteUnseenWrites } from './note-unseen-writes.ts';
 import { suggestIndefinite } from './suggest-indefinite.ts';
-import { reportSearchOptions, reportUnusedAnswers } from './unused-options.ts';
+import { refuseOrders } from './unused-options.ts';
 
 /**
  * Checks a large JSON Lines file without loading the whole history. Undefined if it has no transactions, or if another reading of the
@@ -82,7 +82,6 @@ export async function checkLoadedTransactions(
     async (reading) => {
       const options = { ...requested, ...defined({ initial: assumedStart(reading) }) };
       const loaded = failedTimeouts(assumed, { reading });
-      if (reading.assumed.length === 0) reportUnusedAnswers(reading, recorded.history, listener);
       const table = tableOf(path, loaded, initialOf(options, listener));
       rejectInitialList(table, options);
       budget ??= budgetOf(options, listener);
@@ -172,7 +171,7 @@ function report(
   options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<TestRun> {
-  reportSearchOptions({ checker: transactionChecker }, options, listener);
+  refuseOrders({ checker: transactionChecker }, listener);
   const checker: Checker = { name: transactionChecker, check: async () => result };
   return checkLoadedHistory(path, loaded, checker, transactionChecker, options, listener, remarks);
 }

@@ -142,11 +142,7 @@ describe('a violation that rests on a failed write', () => {
   });
 });
 
-it('--assume accepts any error of a read as an answer, and says why another answer has no effect', async () => {
+it('--assume accepts any error of a read as an answer', async () => {
   const text = jsonLines(['write', 1], read(1), ['read', undefined, undefined, failed('tombstone')]);
   expect(await checkText(text, '--assume answer:tombstone')).toMatch(/^INVALID: stale read/);
-  expect(await checkText(text, '--assume failure:tombstone')).not.toContain('no effect');
-  expect(await checkText(text, '--assume indefinite:tombstone')).toContain(
-    'no write is recorded as failed with that error',
-  );
 });

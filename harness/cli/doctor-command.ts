@@ -2,6 +2,7 @@
 
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { defined } from '../core/defined.ts';
+import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../core/exit-codes.ts';
 import { examine } from '../doctor/doctor.ts';
 import { doctorLines } from '../doctor/doctor-lines.ts';
@@ -19,9 +20,10 @@ import type { doctorSyntax } from './commands.ts';
 
 export async function doctorCommand(args: Omit<ArgumentsOf<typeof doctorSyntax>, 'env'>): Promise<number> {
   const { json, yes, out: directory, 'base-image': baseImage, ...clusterFlags } = args;
-  const status = new StatusLine();
   for (const [flag, value] of Object.entries(clusterFlags))
-    if (value !== undefined) status.print(`--${flag} has no effect without --env`);
+    if (value !== undefined)
+      throw new UsageError(`--${flag} describes a running cluster; add --env, or remove the flag`);
+  const status = new StatusLine();
   const interruption = onInterrupt(
     () =>
       status.print(

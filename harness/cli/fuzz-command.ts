@@ -20,7 +20,7 @@ import { printDocument } from '../terminal/print-document.ts';
 import { printJson, runnable } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { FuzzArguments } from './arguments/fuzz-arguments.ts';
-import { announce, type LoadedConfig, loadNearestConfig } from './arguments/plan-gate.ts';
+import { type LoadedConfig, loadNearestConfig } from './arguments/plan-gate.ts';
 import { withProjectStore } from './arguments/project-adapter.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 
@@ -65,12 +65,7 @@ function configuredOptions(given: FuzzOptions, loaded: LoadedConfig | undefined)
     given,
   );
   const isOtherSystem = system !== undefined && resolve(system) !== resolve(options.system ?? '');
-  if (isOtherSystem || (mutant !== undefined && options.system !== undefined)) {
-    announce(
-      `The fuzz entry of ${loaded.path} is not used, because it is for ${options.system ?? 'the built-in register'}.`,
-    );
-    return {};
-  }
+  if (isOtherSystem || (mutant !== undefined && options.system !== undefined)) return {};
   // Seeds that the user lists all run, however long that takes.
   return /\d$/.test(seeds ?? '') ? defined({ ...options, for: undefined }) : options;
 }

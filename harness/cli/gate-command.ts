@@ -16,7 +16,7 @@ import { namedWorkloads } from '../campaigns/fuzz/store/searched-workloads.ts';
 import { type GateVerdict } from '../campaigns/gate/conclude-gate.ts';
 import type { Gate } from '../campaigns/gate/gate.ts';
 import { campaignDirectoryOf, printedGate, readGate } from '../campaigns/gate/gate-directory.ts';
-import { ignoredFlags, testWarnings, usesFlag } from '../campaigns/gate/gate-omissions.ts';
+import { testWarnings } from '../campaigns/gate/gate-omissions.ts';
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
 import { whyGateNeverValid } from '../campaigns/gate/never-valid.ts';
 import { withCurrentAdditions } from '../campaigns/gate/replan-tests.ts';
@@ -53,16 +53,12 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   const fuzz = pendingCampaign(gate);
   const isBlocked = gate.blockedBy !== undefined;
   await using prepared =
-    fuzz && !isBlocked
-      ? await prepareCampaign(fuzz, gate.policy.expectedViolations ?? [], (flag) =>
-          usesFlag(gate.cells, flag),
-        )
-      : undefined;
+    fuzz && !isBlocked ? await prepareCampaign(fuzz, gate.policy.expectedViolations ?? []) : undefined;
   const neverValid = isBlocked ? [] : await whyNeverValid(gate, prepared, Number.isFinite(settings.budgetMs));
   const notes = [
     ...(gate.notes ?? []),
     ...testWarnings(gate.cells),
-    ...omissionsByReason(distinctOmissions([...(gate.omissions ?? []), ...ignoredFlags(gate.cells)])).map(
+    ...omissionsByReason(distinctOmissions(gate.omissions ?? [])).map(
       ({ what, why, isPhrase }) => `this gate ${isPhrase ? 'leaves out' : 'does not test'} ${what}: ${why}`,
     ),
     ...neverValid.map((reason) => neverValidWarning('gate', reason)),

@@ -34,6 +34,7 @@ import {
   mayConfigureCopy,
   provisionalStore,
   refuseOwnRegister,
+  refuseUnnamedSystem,
   storeForWorkflow,
 } from './init/project-config.ts';
 import { lockProject, writeProjectFile } from './init/safe-writes.ts';
@@ -72,8 +73,8 @@ export async function initCommand(args: InitArguments): Promise<number> {
     );
   if (name !== undefined) {
     if ((ci ?? system) !== undefined)
-      note(
-        `--ci and --system have no effect with ${name}; afterward, run: faultline init --ci ${ci ?? 'github'} --system ADAPTER`,
+      throw new UsageError(
+        `init ${name}: takes no --ci or --system; run it without them, and then: faultline init --ci ${ci ?? 'github'} --system ADAPTER`,
       );
     await initNamed(name, force);
   } else if (ci !== undefined && !isNewAdapter) await initGate(ci, system, force);
@@ -231,6 +232,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   const lacksFuzzEntry = configText !== undefined && !/\bfuzz["']?\s*:/.test(configText);
   const store = await storeForWorkflow(system, config !== undefined);
   if (config === undefined) refuseOwnRegister(store);
+  else if (system !== undefined) refuseUnnamedSystem(system, config);
   const needsDocker = store.needsDocker === true || /["']docker["']/.test(configText ?? '');
   const { path, text } = workflowFile(ci, { ...project, lacksFuzzEntry, needsDocker });
   if (existsSync(path) && !force) {
@@ -241,7 +243,6 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   }
   const files: GeneratedFile[] = [{ path, text }];
   if (config === undefined) files.push({ path: configPath, text: gateConfig(store) });
-  else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   if (configText !== undefined && !/["']sim["']/.test(configText))
     note(
       `${config} does not ask for the simulator, so a runner without one fuzzes with fewer faults; add environment: 'sim' to its fuzz entry`,

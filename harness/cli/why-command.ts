@@ -56,7 +56,7 @@ import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
 import { suggestKeep } from './arguments/keep-suggestion.ts';
 import { enterProject } from './arguments/results-directory.ts';
-import { type WhyArguments, whySyntax } from './arguments/run-arguments.ts';
+import type { WhyArguments } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 
@@ -127,8 +127,6 @@ async function minimize(given: Arguments): Promise<WhyResult> {
   );
   await using rerunner = new Rerunner({ directory, plan, signal, deadline });
   if (isExact) {
-    if (counted !== whySyntax.flags.repeat.default)
-      status.print('--repeat has no effect on a run that replays exactly');
     const whyInexact = await otherArchitecture(path);
     if (whyInexact !== undefined)
       status.print(

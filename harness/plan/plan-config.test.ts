@@ -15,14 +15,17 @@ const planned = (...argv: string[]) => planConfig(configFromArgv(['test', 'regis
 it.each([
   ['', true],
   ['alwaysReconnect: false', false],
-])('warns that actions ignore --keep-connections with {%s}: %s', async (field, warns) => {
-  const system = join(directory, `actions-${warns}.mjs`);
+])('actions refuse --keep-connections with {%s}: %s', async (field, isRefused) => {
+  const system = join(directory, `actions-${isRefused}.mjs`);
   await writeFile(
     system,
     `export default { name: 'a', start: () => ['true'], connect() {}, actions: { use() {} }, ${field} };`,
   );
-  const { warnings } = await planConfig({ workload: 'actions', system, keepConnections: true });
-  expect(warnings.some((text) => text.startsWith('--keep-connections has no effect'))).toBe(warns);
+  const outcome = await planConfig({ workload: 'actions', system, keepConnections: true }).then(
+    () => 'planned',
+    String,
+  );
+  expect(outcome).toContain(isRefused ? 'set alwaysReconnect: false' : 'planned');
 });
 
 describe('--follow-leader', () => {

@@ -15,8 +15,8 @@ import { toCommand } from './flags/config-command.ts';
 import { lateFaultWarnings, neverValidWarning, whyNeverValid } from './never-valid.ts';
 import { planTest } from './plan-test.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
-import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
-import { unusedImageWarnings, withImageEnvironment } from './system-image.ts';
+import { refuseEndlessWarmUp, refuseMisplacedSettings } from './settings/misplaced-settings.ts';
+import { withImageEnvironment } from './system-image.ts';
 import { previewMask } from './user-files/preview-mask.ts';
 import {
   isStoreFile,
@@ -28,16 +28,13 @@ import { workloadFromFile } from './user-files/workload-file.ts';
 
 export interface PlannedTest {
   readonly plan: TestPlan;
-  /** One line for each setting that has no effect or may be unintended. */
+  /** One line for each setting that may be unintended. */
   readonly warnings: readonly string[];
   /** Why the test can never be valid. The warnings say so too. */
   readonly neverValid?: readonly string[];
   /** With --faults. */
   readonly recording?: FaultRecording;
 }
-
-export const partialFailFastWarning =
-  '--fail-fast: only the checks of the nodes, such as invariants and assertions, can stop this run; its operations are checked at the end';
 
 /** Throws UsageError. */
 export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
@@ -48,6 +45,7 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const exact = recorded?.exactConfig?.(given);
   if (exact !== undefined && recorded !== undefined)
     return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };
+  refuseMisplacedSettings(given);
   const recording = recorded?.recording;
   const config = await withRunningNodes(
     recording === undefined ? given : withRecording(given, recording),
@@ -55,22 +53,14 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   );
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
-  const tested = withSavedConfig(planTest(loaded), given);
-  addPublicNames([tested.system.name, ...tested.summary.nodes]);
-  const ignored = [
-    ...ignoredSettingWarnings(config, tested.summary),
-    ...unusedImageWarnings(tested, config),
-    ...reconnectWarnings(tested, config),
-  ];
-  // A campaign draws settings for its trials whether or not they use them.
-  const plan = tested.stopOnCrash ? tested : { ...tested, notes: ignored };
+  const plan = withSavedConfig(planTest(loaded), given);
+  addPublicNames([plan.system.name, ...plan.summary.nodes]);
+  refuseKeptConnections(plan, config);
   const neverValid = whyNeverValid(plan, config);
   const warnings = [
     ...neverValid.map((reason) => neverValidWarning('test', reason)),
     ...lateFaultWarnings(plan, config),
-    ...ignored,
     ...plan.system.definitionWarnings,
-    ...(plan.failFast === true && plan.liveChecker === undefined ? [partialFailFastWarning] : []),
     ...(recorded?.plan === undefined ? [] : otherSystemWarnings(recorded.plan, plan.summary)),
   ];
   const planned = {
@@ -104,11 +94,12 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   return { ...planned, plan: repeated, recording };
 }
 
-function reconnectWarnings({ system }: TestPlan, { workload, keepConnections }: TestConfig): string[] {
-  if (workload !== actions || keepConnections !== true || system.rollsBack === true) return [];
-  return [
-    '--keep-connections has no effect: a failed action may leave a transaction open; if yours do not, set alwaysReconnect: false in the adapter',
-  ];
+/** Throws UsageError. */
+function refuseKeptConnections({ system }: TestPlan, { workload, keepConnections }: TestConfig): void {
+  if (workload !== actions || keepConnections !== true || system.rollsBack === true) return;
+  throw new UsageError(
+    '--keep-connections: a failed action may leave a transaction open; if yours do not, set alwaysReconnect: false in the adapter, or else remove the flag',
+  );
 }
 
 async function planExact(config: TestConfig, recorded: PlanSummary | undefined): Promise<PlannedTest> {

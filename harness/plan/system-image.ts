@@ -1,7 +1,6 @@
 // How a store's own container image affects the plan.
 
 import { systemNamed } from '../../cluster/systems/registry.ts';
-import type { TestPlan } from '../controller/state/test-plan.ts';
 import { UsageError } from '../core/errors.ts';
 import { usesLocalhostPorts } from '../core/localhost-routes.ts';
 import type { System } from '../core/system.ts';
@@ -51,13 +50,4 @@ export function refuseUnusableImage({ image }: TestConfig, system: System): void
     throw new UsageError(
       `--image needs an adapter, such as --system etcd or --system ./my-store.mjs; to write one, run: faultline init --image ${image}`,
     );
-}
-
-export function unusedImageWarnings({ system, summary }: TestPlan, config: TestConfig): readonly string[] {
-  const image = imagesOf(system).at(-1);
-  // `--image` has its own warning.
-  if (image === undefined || summary.environment !== 'local' || config.image !== undefined) return [];
-  return [
-    `the image ${image} is not used: --env local runs commands on this machine; use --env docker or --env sim`,
-  ];
 }

@@ -36,19 +36,28 @@ const files = sections.flatMap(({ blocks }) =>
 let directory = '';
 let bin = '';
 
+const modules = files.map(({ file }) => file).filter((file) => /\.m[jt]s$/.test(file));
+
+async function writeSharedFiles(): Promise<void> {
+  for (const { file, text } of files) await writeFile(join(directory, file), text);
+}
+
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'faultline-docs-'));
   bin = await installForExamples(directory);
   expect(new Set(files.map(({ file }) => file)).size, 'each file of an example has its own name').toBe(
     files.length,
   );
-  for (const { file, text } of files) await writeFile(join(directory, file), text);
 }, installTimeoutMs);
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
 it.for(programs)('$source: $command', async (example, { skip }) => {
   const tool = missingToolOf(example);
   if (tool !== undefined) skip(`${tool} is not installed`);
+  // A command that names no system would test another page's store.
+  if (/^faultline (?:test|fuzz|gate|scorecard) (?!.*--system )/.test(example.command))
+    for (const name of modules) await rm(join(directory, name), { force: true });
+  else await writeSharedFiles();
   await writeFiles(directory, example.files);
   const command = updatesDocs ? example.command : withoutRerun(example);
   const { exitCode, stdout, stderr } = await runAsShown(command, directory, bin);
@@ -57,6 +66,7 @@ it.for(programs)('$source: $command', async (example, { skip }) => {
 });
 
 it('programs and stores have the types of the package', async () => {
+  await writeSharedFiles();
   expect(
     await typeErrorsOf(
       directory,

@@ -28,8 +28,6 @@ export interface FuzzPlan {
   readonly corpus: string;
   /** Undefined: it follows the cost of the trials so far. */
   readonly maxCpuMs: number | undefined;
-  /** Whether a test of the same gate uses this flag. */
-  readonly isUsedElsewhere?: ((flag: string) => boolean) | undefined;
 }
 
 /** A trial of the built-in register takes milliseconds, and one of a store can take half a minute. */

@@ -56,9 +56,8 @@ const deferralTexts: Readonly<Record<DeferralCause, string>> = {
 export async function prepareCampaign(
   options: FuzzOptions,
   expected: readonly ExpectedViolation[],
-  isUsedElsewhere?: FuzzPlan['isUsedElsewhere'],
 ): Promise<PreparedCampaign> {
-  const plan = { ...fuzzPlan(options), isUsedElsewhere };
+  const plan = fuzzPlan(options);
   const target = await targetOf(options, plan, expected);
   const described = describeCampaign(options, plan, target);
   return { plan, target, described, expected, [Symbol.asyncDispose]: () => target[Symbol.asyncDispose]() };

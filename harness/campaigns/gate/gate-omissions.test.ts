@@ -28,16 +28,9 @@ it('lists the tests that the budget skipped', () => {
   expect(notChecked(gate)).toEqual(['1 more test: skipped by --budget: b']);
 });
 
-it('lists a flag that no test uses, and passes on other warnings', () => {
-  const warnings = ['--values has no effect: set has no registers', 'the adapter has no health check'];
-  const ignoring = [testCase('a', { warnings }), valid] as const;
-  expect(notChecked(gateOf([ignoring]))).toEqual([
-    'Testing with --values: the flag has no effect: set has no registers',
-  ]);
-  const using = testCase('b', { test: 'other', words: ['test', 'register', '--values', 'small'] });
-  expect(notChecked(gateOf([ignoring, [using, valid]]))).toEqual([]);
-  expect(notChecked(gateOf([ignoring, [testCase('b'), valid]]))).toHaveLength(1);
-  expect(concludeGate(gateOf([ignoring]), '2026-01-02').notes).toEqual(['the adapter has no health check']);
+it('passes on the warnings of its tests', () => {
+  const warnings = ['the adapter has no health check'];
+  expect(concludeGate(gateOf([[testCase('a', { warnings }), valid]]), '2026-01-02').notes).toEqual(warnings);
 });
 
 it('lists the faults that neither fuzzing nor a test exercised', () => {

@@ -1,7 +1,6 @@
 // Everything that a gate was asked to test and did not, for its closing list.
 
 import { plural } from '../../../checkers/plural.ts';
-import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
 import { gapsInRuns } from '../fuzz/gaps-in-runs.ts';
 import { ineffectiveFaultsOf, ineffectiveOmissions, neverTookEffect } from '../fuzz/ineffective-faults.ts';
@@ -10,7 +9,6 @@ import { registerOmissions } from '../fuzz/register-omissions.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
 import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
-import { flagValue } from './matrix.ts';
 import type { TestOutcome } from './test-outcome.ts';
 import type { TestedSystem } from './tested-systems.ts';
 
@@ -29,7 +27,6 @@ export function omissionsOf(
     ...openingOmissions(gate.campaign?.missedOpening),
     // If no test ran, the gate is unknown.
     ...(left.length === tests.length ? [] : skippedTests(gate, left)),
-    ...ignoredFlags(gate.cells),
     ...systems.flatMap(gapsOfSystem),
   ]);
 }
@@ -52,10 +49,9 @@ function registerGaps(tests: readonly TestOutcome[]): readonly Omission[] {
   });
 }
 
-/** The warnings of the tests, which only their workers print. Those about flags are omissions. */
+/** The warnings of the tests, which only their workers print. */
 export function testWarnings(tests: readonly TestCase[]): readonly string[] {
-  const all = new Set(tests.flatMap(({ warnings = [] }) => warnings));
-  return [...all].filter((warning) => ignoredFlagIn(warning) === undefined);
+  return [...new Set(tests.flatMap(({ warnings = [] }) => warnings))];
 }
 
 function skippedTests({ ended }: Gate, left: readonly TestCase[]): readonly Omission[] {
@@ -68,32 +64,6 @@ function skippedTests({ ended }: Gate, left: readonly TestCase[]): readonly Omis
   // The runs of a saved finding are one test, which may have had some of them.
   const noun = left.some(({ finding }) => finding !== undefined) ? 'more run' : 'more test';
   return [{ level: 'warning', kind: 'other', name: plural(left.length, noun), why }];
-}
-
-/** A flag that several tests get has done its job if one of them uses it. */
-export function ignoredFlags(tests: readonly TestCase[]): readonly Omission[] {
-  const ignoredBy = ({ warnings = [] }: TestCase) => warnings.flatMap((each) => ignoredFlagIn(each) ?? []);
-  return tests.flatMap((testCase) =>
-    ignoredBy(testCase)
-      .filter(({ flag }) => !usesFlag(tests, flag))
-      .map(
-        ({ flag, reason }): Omission => ({
-          level: 'warning',
-          kind: 'other',
-          name: `testing ${testCase.test === undefined ? '' : `${testCase.test} `}with ${flag}`,
-          why: `the flag has no effect: ${reason}`,
-        }),
-      ),
-  );
-}
-
-/** Whether a test has the flag, and does not ignore it. `flag` may be followed by an entry of its list. */
-export function usesFlag(tests: readonly TestCase[], flag: string): boolean {
-  const [name = flag, entry = ''] = flag.split(' ');
-  return tests.some(
-    ({ words, warnings = [] }) =>
-      flagValue(words, name)?.includes(entry) && warnings.every((each) => ignoredFlagIn(each)?.flag !== flag),
-  );
 }
 
 /** What the campaign could draw, and neither it nor a test exercised, and the faults that it tried in vain. What the user has named is on its checklist instead. */

@@ -3,6 +3,7 @@
 
 import { UsageError } from '../../core/errors.ts';
 import { flagsToArgv } from '../../plan/flags/flag-values.ts';
+import { environmentsOfFlag } from '../../plan/settings/misplaced-settings.ts';
 
 /** Flags of `faultline test` by name, without dashes. */
 export type Flags = Readonly<Record<string, string | number | boolean>>;
@@ -18,6 +19,8 @@ export interface Matrix {
   /** The seeds are offsets from a seed that the gate draws when it starts. */
   readonly hasRandomSeeds?: boolean;
   readonly flags: Flags;
+  /** Those in the configuration file, which `--env` replaces in `axes`. */
+  readonly configuredEnvironments?: readonly string[];
 }
 
 export interface Combination {
@@ -33,7 +36,7 @@ export function combinationsOf(
   matrix: Matrix & { readonly workloads: readonly string[] },
   rounds: number,
 ): readonly Combination[] {
-  const { test, workloads, axes, seeds, flags } = matrix;
+  const { test, workloads, axes, seeds } = matrix;
   let rows: readonly Flags[] = [{}];
   for (const [flag, values] of Object.entries(axes)) {
     rows = rows.flatMap((row) => values.map((value) => ({ ...row, [flag]: value })));
@@ -44,13 +47,25 @@ export function combinationsOf(
         rows.map((row) => ({
           ...(test === undefined ? {} : { test }),
           workload,
-          flags: { ...row, ...flags },
+          flags: { ...row, ...flagsIn(matrix, row['env']) },
           seed,
           round,
         })),
       ),
     ),
   );
+}
+
+/** Leaves out the flags that are only for another of the matrix's environments. */
+export function flagsIn({ flags, axes, configuredEnvironments = [] }: Matrix, environment: unknown): Flags {
+  const all = [...(axes['env'] ?? []), ...configuredEnvironments];
+  const isForAnother = (flag: string): boolean => {
+    const own = environmentsOfFlag(flag);
+    return (
+      own !== undefined && !own.some((name) => name === environment) && all.some((name) => own.includes(name))
+    );
+  };
+  return Object.fromEntries(Object.entries(flags).filter(([flag]) => !isForAnother(flag)));
 }
 
 /** Merges the lists round-robin, so that every matrix gets an early turn. */

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { type GateConfig, type GateTest, matrixOf } from '../../campaigns/gate/gate-config.ts';
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
-import { type Matrix } from '../../campaigns/gate/matrix.ts';
+import { flagsIn, type Matrix } from '../../campaigns/gate/matrix.ts';
 import { servedWorkloads } from '../../campaigns/gate/plan-tests.ts';
 import { namesSystem } from '../../campaigns/gate/project-store.ts';
 import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
@@ -125,7 +125,12 @@ async function configuredTest(
       `Running the workload ${workload}; "${gateCommand(args)}" also runs ${others.join(', ')}\n`,
     );
   const [seed] = test.seeds === undefined || matrix.hasRandomSeeds ? [] : matrix.seeds;
-  const flags = { ...chooseAxes(matrix, args), ...matrix.flags, ...(seed !== undefined && { seed }) };
+  const chosen = chooseAxes(matrix, args);
+  const flags = {
+    ...chosen,
+    ...flagsIn(matrix, args.env ?? chosen['env']),
+    ...(seed !== undefined && { seed }),
+  };
   // Recorded faults bring their own schedule and seed.
   const replaced = args.faults === undefined ? [] : ['nemesis', 'time-limit', 'seed'];
   const configured = Object.fromEntries(Object.entries(flags).filter(([flag]) => !replaced.includes(flag)));

@@ -119,3 +119,18 @@ it('a workload selects the tests that include it', async () => {
   );
   expect(stdout.trim().split('\n')).toEqual([expect.stringMatching(/test set .*--nodes 3/)]);
 });
+
+it("a setting for one of a test's environments is left out in the others", async () => {
+  const test = { system: 'register', workload: 'register', nodeMemoryMiB: 200 };
+  const both = await project(config({ tests: { a: { ...test, environment: ['sim', 'docker'] } } }));
+  const { stdout } = await both.start('gate', '--dry-run');
+  expect(
+    stdout
+      .trim()
+      .split('\n')
+      .map((line) => line.includes('--node-memory')),
+  ).toEqual([false, true]);
+  expect((await both.start('test', 'a', '--env', 'local', '--dry-run')).exitCode).toBe(0);
+  const neither = await project(config({ tests: { a: test } }));
+  expect((await neither.start('gate', '--dry-run')).stderr).toContain('--node-memory is for --env docker');
+});

@@ -1,7 +1,7 @@
 // A script that follows results from one command to the next.
 
 import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
 import type { GatePlan } from '../../campaigns/gate/reports/gate-plan.ts';
@@ -44,13 +44,16 @@ it('a gate prints its plan and its result', async () => {
   });
 });
 
-it('a campaign without a system names the built-in register, and the project below it', async () => {
+it('a campaign without a system is refused above a project, and else names the built-in register', async () => {
   await using place = await workplace();
   await mkdir(join(place.path, 'store'));
   await writeFile(join(place.path, 'store/faultline.config.mjs'), 'throw new Error("not asked for");');
+  const refused = await place.start('fuzz');
+  expect(refused.stderr).toContain('in the directory of store/faultline.config.mjs');
+  expect(refused.exitCode).toBe(254);
+  await rm(join(place.path, 'store'), { recursive: true });
   const { exitCode, stdout, stderr } = await place.start(...words('fuzz --seeds 1 --json'));
   located(stdout);
-  expect(stderr).toContain('run it in the directory of store/faultline.config.mjs');
   expect(stderr).toContain('VALID: no findings in 1 trial (system: the built-in register)');
   expect(exitCode).toBe(0);
 });

@@ -77,6 +77,14 @@ export function refuseOwnRegister({ system = 'register' }: GatedStore): void {
   );
 }
 
+/** The workflow runs the tests in the project's own configuration file. Throws UsageError. */
+export function refuseUnnamedSystem(system: string, config: string): void {
+  if (isNamedInConfig(system)) return;
+  throw new UsageError(
+    `init: nothing was written, because the workflow runs the tests in ${config}, which does not name ${system}; set system: '${system}' in that file, or remove --system`,
+  );
+}
+
 /** Without an adapter that loads, a Compose file suggests Docker. A file that only looks like an adapter is not run. */
 async function inspectAdapter(
   adapter: string | undefined,

@@ -350,7 +350,6 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       }),
     });
     const notes = maskTexts([
-      ...(this.#plan.notes ?? []),
       ...this.#warnings,
       ...this.#causes(verdict),
       ...this.#blockedNotes(verdict),

@@ -23,8 +23,6 @@ export interface TestPlan {
   readonly settings?: SettingValues;
   /** The names in `--settings`. */
   readonly namedSettings?: readonly string[];
-  /** Warnings about the plan that its result keeps. */
-  readonly notes?: readonly string[];
   readonly workload: Workload;
   readonly checker: Checker;
   /** Client and fault operations that replace the default phases. */

@@ -30,12 +30,8 @@ export interface Option {
 export interface Setting extends Option {
   /** The page of the manual that explains the setting. */
   readonly link?: string;
-  /** The tests that use the setting: those in all of these scopes. Others get a warning. */
+  /** The tests that use the setting: those in all of these scopes. */
   readonly usedBy: readonly [Scope, ...Scope[]];
-  /** The scopes apply to each entry of its list. */
-  readonly isUsedByEntry?: true;
-  /** The value that asks for nothing, and so gets no warning. Default: false. */
-  readonly offValue?: number;
   /** The value is copied to the member of `TestPlan` that has the setting's name. */
   readonly copyToPlan?: true;
 }

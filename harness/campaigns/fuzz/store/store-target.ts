@@ -4,8 +4,7 @@ import { countsAgainstStore, withViolationsAccepted } from '../../../../checkers
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
-import { partialFailFastWarning, planConfig } from '../../../plan/plan-config.ts';
-import { ignoredFlagIn } from '../../../plan/settings/ignored-settings.ts';
+import { planConfig } from '../../../plan/plan-config.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
 import { requireSimulator } from '../../../simulator/launch.ts';
 import type { Activity } from '../../../terminal/activity-file.ts';
@@ -20,7 +19,6 @@ import { skippedOpening } from '../missed-opening.ts';
 import { registerOmissions } from '../register-omissions.ts';
 import { missingVerdict } from '../trial-checklist.ts';
 import { drawTest } from './draw-test.ts';
-import { ignoredOptionWarnings } from './ignored-options.ts';
 import { keptTests } from './kept-seeds.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import { withLargeValues } from './opening/large-values.ts';
@@ -43,11 +41,7 @@ export async function storeTarget(
   const { plan: example, warnings } = await planConfig(drawTest(searched, 1));
   const isSimulated = example.environment.simulatesController === true;
   const restrictions = isSimulated ? await requireSimulator(imagesOf(example.system).length > 0) : [];
-  const notes = [
-    ...restrictions,
-    ...warnings.filter(appliesToEveryTrial),
-    ...(await ignoredOptionWarnings(searched, plan.isUsedElsewhere)),
-  ];
+  const notes = [...restrictions, ...warnings];
   const roles = (example.system.roles ?? []).map(({ system, ...role }) => ({
     ...role,
     ...(system.syncsLater && { syncsLater: true }),
@@ -206,11 +200,6 @@ function hasStalled(trial: StoreTrial | undefined): boolean {
 /** A single seed asks for its own trial. */
 function hasOpening({ firstSeed, lastSeed }: FuzzPlan): boolean {
   return firstSeed !== lastSeed;
-}
-
-/** Whether a setting has an effect depends on what a trial draws. */
-function appliesToEveryTrial(warning: string): boolean {
-  return ignoredFlagIn(warning) === undefined && warning !== partialFailFastWarning;
 }
 
 function leftOutOf(search: StoreSearch, options: SearchOptions, system: System): readonly Omission[] {
