@@ -1,9 +1,9 @@
 // End-to-end tests for gates: every kind of result, interruption, shards, and the CI workflow.
 
-import { mkdir, readFile, realpath, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Gate } from '../../campaigns/gate/gate.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
@@ -38,13 +38,15 @@ describe('a gate', { timeout: 300_000 }, () => {
   });
 
   it('gives one verdict for valid, invalid, unknown and broken tests', async () => {
+    // Beside it, the later gates of the built-in register would be refused.
+    onTestFinished(() => rm(join(place.path, 'broken.mjs')));
     await writeFile(
       join(place.path, 'broken.mjs'),
       `export default { name: 'broken', start: () => ['/does/not/exist'], read: () => 1, write: () => 1 };`,
     );
     const sim = { workload: 'register', environment: 'sim', nodes: 3, nemesis: ['partition'] };
     const tests = {
-      passes: { ...sim, timeLimitMs: 2000 },
+      passes: { ...sim, system: 'register', timeLimitMs: 2000 },
       fails: { ...sim, timeLimitMs: 3000, system: 'register-stale' },
       // Without faults the bug does not show.
       unknown: { ...sim, timeLimitMs: 500, mutant: 'stale-read', nemesis: [] },
