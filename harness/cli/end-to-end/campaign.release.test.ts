@@ -63,7 +63,7 @@ it('a store that crashes at every start has failed to start, in real time too', 
   const fuzz = 'fuzz --system ./store.mjs --env local --nodes 1 --nemesis kill --seeds 1';
   const { stdout, exitCode } = await start(fuzz);
   expect(stdout).toMatch(/exited\s+during\s+startup.*panic:\s+no\s+log/s);
-  expect((await latest()).verdict.sentence).toMatch(/^HARNESS FAILURE: no findings in 1 trial/);
+  expect((await latest()).verdict.sentence).toMatch(/^HARNESS FAILURE: no findings in 2 trials/);
   expect(exitCode).toBe(exitCodes.harnessFailure);
 });
 
