@@ -1,5 +1,6 @@
 // Checks Raft's safety rules on the messages of a run. A breach is a proof: where the messages can be read in several ways, each rule
-// takes the reading that is best for the store, and does not count that case as decided.
+// takes the reading that is best for the store, and does not count that case as decided. A case that is a breach unless
+// the store has a habit which nothing shows is a suspicion.
 
 import type { Dialect } from './dialect/dialect.ts';
 import { type RaftRecording, reachedLimit } from './events.ts';
@@ -13,6 +14,12 @@ import { type Situation, situationNames } from './situations.ts';
 import { runToEnd, type Sliced } from './slices.ts';
 import type { StaleSender } from './stale-senders.ts';
 import { walkInSlices } from './walk.ts';
+
+/** What was not checked, as a noun phrase, and why, as a clause. A wide one is about more than single cases. */
+export type Doubt = { readonly what: string; readonly why: string; readonly isWide?: true };
+
+/** The sentence says what was seen, what may explain it, and how to settle that. */
+export type Suspicion = { readonly rule: RaftRuleName; readonly sentence: string };
 
 export type RaftFindings = {
   /** How many of the messages that the nodes sent were checked, and how many were not understood. */
@@ -31,8 +38,9 @@ export type RaftFindings = {
   readonly situations: readonly Situation[];
   /** How often each situation was reached. */
   readonly situationCounts: Readonly<Record<Situation, number>>;
-  /** What was not checked, as a noun phrase, and why, as a clause. */
-  readonly doubts: readonly { readonly what: string; readonly why: string }[];
+  readonly doubts: readonly Doubt[];
+  /** The first of each rule that has no breach. */
+  readonly suspicions?: readonly Suspicion[];
   readonly overview: RaftOverview;
   /** What the nodes sent each other during the stall that a check has found. */
   readonly stalls?: readonly { readonly check: string; readonly text: string }[];
@@ -44,18 +52,48 @@ export function checkRaft(recording: RaftRecording, circumstances = undisturbed)
   return runToEnd(checkRaftInSlices(recording, circumstances));
 }
 
+type Revise = (surveyed: Dialect) => Dialect;
+
 export function* checkRaftInSlices(
-  { events, source, isCutOff, cutOffReason = reachedLimit }: RaftRecording,
+  recording: RaftRecording,
   circumstances: Circumstances,
-  revise?: (surveyed: Dialect) => Dialect,
+  revise: Revise = (surveyed) => surveyed,
 ): Sliced<RaftFindings> {
+  const groups = yield* checkGroups(recording, circumstances, revise);
+  const found = addUpGroups(recording, groups);
+  if (!groups.some(({ breaches, mayHidePreVotes }) => mayHidePreVotes && breaches.length > 0)) return found;
+  const withPreVotes = yield* checkGroups(recording, circumstances, (surveyed) =>
+    revise(surveyed.mayHidePreVotes ? { ...surveyed, hasUnmarkedPreVotes: true } : surveyed),
+  );
+  const proven = addUpGroups(recording, withPreVotes);
+  const unproven = found.breaches
+    .filter(({ rule }) => !proven.breaches.some((each) => each.rule === rule))
+    .map(({ rule, fact }) => ({ rule, sentence: `${fact}, ${unlessPreVote}` }));
+  if (unproven.length === 0) return found;
+  return { ...proven, suspicions: [...unproven, ...(proven.suspicions ?? [])] };
+}
+
+const unlessPreVote =
+  'unless candidates ask twice and one of those was a pre-vote; map the messages that were not understood with `raftMessage`, and mark each pre-vote with `preVote: true`';
+
+function* checkGroups(
+  { events, source }: RaftRecording,
+  circumstances: Circumstances,
+  revise: Revise,
+): Sliced<readonly GroupFindings[]> {
   const checkOf = (dialect: Dialect, group: string, groupCount: number): GroupCheck => {
     // A status does not say which group it is about, and files need not list every message.
     const samples = groupCount === 1 && source === 'network' ? circumstances.commitSamples : [];
     return groupCheck(group, new Knowledge(dialect, source, circumstances), samples);
   };
   const checks = yield* walkInSlices(events, checkOf, revise);
-  const groups = checks.map((check) => check.finish());
+  return checks.map((check) => check.finish());
+}
+
+function addUpGroups(
+  { source, isCutOff, cutOffReason = reachedLimit }: RaftRecording,
+  groups: readonly GroupFindings[],
+): RaftFindings {
   const sum = (countOf: (group: GroupFindings) => number): number =>
     groups.reduce((total, group) => total + countOf(group), 0);
   const breaches = groups.flatMap((group) => group.breaches).sort((a, b) => a.at - b.at);
@@ -64,7 +102,11 @@ export function* checkRaftInSlices(
   const endsAt = Math.max(...groups.map((group) => group.endsAt));
   const endSeconds = Math.max(0, endsAt) / 1e9;
   const doubts = new Map(groups.flatMap((group) => [...group.doubts]));
-  if (isCutOff) doubts.set(`the messages after ${endSeconds.toFixed(1)} s`, cutOffReason);
+  const wideDoubts = new Map(groups.flatMap((group) => [...group.wideDoubts]));
+  if (isCutOff) wideDoubts.set(`the messages after ${endSeconds.toFixed(1)} s`, cutOffReason);
+  const suspicions = [...new Map(groups.flatMap((group) => [...group.suspicions]))]
+    .filter(([rule]) => !breaches.some((breach) => breach.rule === rule))
+    .map(([rule, sentence]) => ({ rule, sentence }));
   const [bestRead] = groups
     .filter((group) => group.cases.size > 0)
     .sort((a, b) => a.unreadKinds.length - b.unreadKinds.length);
@@ -81,7 +123,11 @@ export function* checkRaftInSlices(
     breaches: breaches.filter((breach) => breaches.find(({ rule }) => rule === breach.rule) === breach),
     situations: situationNames.filter((name) => groups.some(({ situations }) => situations.has(name))),
     situationCounts: Object.fromEntries(reached) as RaftFindings['situationCounts'],
-    doubts: [...doubts].map(([what, why]) => ({ what, why })),
+    doubts: [
+      ...[...wideDoubts].map(([what, why]): Doubt => ({ what, why, isWide: true })),
+      ...[...doubts].map(([what, why]) => ({ what, why })),
+    ],
+    ...(suspicions.length > 0 && { suspicions }),
     overview: overviewOf(overviews, source, isCutOff ? endsAt : undefined),
   };
 }

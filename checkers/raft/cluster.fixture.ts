@@ -46,6 +46,8 @@ export function network() {
     findings: (more: Partial<Circumstances> = {}) =>
       checkRaft({ source: 'network', events }, { ...undisturbed, firstFaultAt: 0, ...more }),
     rules: (more: Partial<Circumstances> = {}) => nodes.findings(more).breaches.map(({ rule }) => rule),
+    suspected: (more: Partial<Circumstances> = {}) =>
+      (nodes.findings(more).suspicions ?? []).map(({ rule }) => rule),
   };
   return nodes;
 }

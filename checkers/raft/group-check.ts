@@ -33,6 +33,9 @@ export interface GroupFindings {
   readonly breaches: readonly Breach[];
   readonly situations: ReadonlyMap<Situation, number>;
   readonly doubts: ReadonlyMap<string, string>;
+  readonly wideDoubts: ReadonlyMap<string, string>;
+  readonly suspicions: ReadonlyMap<RaftRuleName, string>;
+  readonly mayHidePreVotes: boolean;
   readonly endsAt: number;
   readonly overview: GroupOverview<Election>;
 }
@@ -129,8 +132,9 @@ export function groupCheck(
       endsAt,
       overview,
     };
-    const { cases, doubts } = knowledge;
-    const findings = { ...reading, messages: legibility.understood, cases, breaches, situations, doubts };
+    const { cases, doubts, wideDoubts, suspicions, dialect } = knowledge;
+    const open = { doubts, wideDoubts, suspicions, mayHidePreVotes: dialect.mayHidePreVotes };
+    const findings = { ...reading, ...open, messages: legibility.understood, cases, breaches, situations };
     const sign = severalGroups.sign(breaches);
     return sign === undefined ? findings : asUnchecked(findings, sign);
   }
@@ -143,5 +147,6 @@ function asUnchecked(findings: GroupFindings, sign: string): GroupFindings {
   const doubts = new Map([
     ['all messages', `they seem to belong to several Raft groups: before any fault, ${sign}`],
   ]);
-  return { ...findings, messages: 0, cases: new Map(), breaches: [], situations: new Map(), doubts };
+  const open = { doubts, wideDoubts: new Map(), suspicions: new Map() };
+  return { ...findings, ...open, messages: 0, cases: new Map(), breaches: [], situations: new Map() };
 }

@@ -18,6 +18,8 @@ export interface Answer {
   readonly requests: readonly MessageStep[];
   /** The step after which the node must have made the reply. Another thread may send it much later. */
   readonly madeAfter: number;
+  /** That holds only if the node has not held the reply back while many later ones left. */
+  readonly mayBeHeldBack?: boolean;
   /** The last entry that the follower has certainly acknowledged by now. Its term is 0 if the reply gives only the index. */
   readonly acknowledged?: Position | undefined;
 }

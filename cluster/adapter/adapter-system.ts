@@ -144,6 +144,7 @@ function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): 
     ...(store.syncsLater && { syncsLater: true }),
     ...(store.leaderless && { leaderless: true }),
     ...(store.raft === true && { raft: true }),
+    ...(store.raft === false && { isNotRaft: true }),
     ...((store.availableWithMajority ?? store.raft) === true && { availableWithMajority: true }),
     ...(store.strictCas === false && { hasWeakCas: true }),
     ...(store.protoFiles && {

@@ -122,7 +122,10 @@ export interface Store<Connection = StoreNode> {
   readonly dataFiles?: readonly string[];
   /** Set if nodes acknowledge writes before syncing them, and rely on replication for durability. */
   readonly syncsLater?: boolean;
-  /** `true` declares that the nodes implement Raft, so that a breach of its rules in their messages is a violation. */
+  /**
+   * Whether the nodes implement Raft. With `true`, a breach of its rules in their messages is a violation, and with `false`, the rules
+   * are not checked. Without either, a breach makes the run unknown.
+   */
   readonly raft?: boolean;
   /**
    * The `.proto` files for the nodes' gRPC calls, relative to the adapter. Default: those under the adapter's directory and the working

@@ -8,7 +8,7 @@ import type { WatchedNodes } from '../run-directory/watched-nodes.ts';
 import { listPowerLosses } from '../verdict/excuses/power-damage.ts';
 import { raftCheck } from '../verdict/signatures.ts';
 
-/** Undefined unless the run's result has a breach, as a violation or as a warning. */
+/** Undefined unless the run's result has a breach, as a violation or in a store that does not declare Raft. */
 export async function readRaftBreach(
   { plan, history, result, raftEvidence }: TestRun,
   directory: string,

@@ -67,6 +67,8 @@ export interface RoleSystem extends RunnableNodes, RoleTraits {}
 export interface RoleTraits extends api.RoleTraits {
   /** The nodes declare that they implement Raft. */
   readonly raft?: true;
+  /** They declare that they do not, whatever their messages look like. */
+  readonly isNotRaft?: true;
   /** They are built in or bundled, and are held to Raft's rules as far as their messages can be read. Their test stays the same. */
   readonly isKnownRaft?: true;
   /** Their shutdown is known to wait for no peer or client, so one that hangs is a violation. */

@@ -9,7 +9,9 @@ export type RaftClaim = Pick<PlanSummary, 'declaresRaft' | 'isKnownRaft'>;
 
 /** The roles that declare Raft, or else all that may speak it. A single node has nobody to send a message to. */
 export function raftRoles(system: System, nodes: readonly NodeName[]): readonly RaftRole[] {
-  const roles = rolesOf(system, nodes).filter((role) => role.nodes.length > 1 && !role.system.leaderless);
+  const roles = rolesOf(system, nodes).filter(
+    (role) => role.nodes.length > 1 && !role.system.leaderless && !role.system.isNotRaft,
+  );
   const declaring = roles.filter((role) => role.system.raft === true);
   const chosen = declaring.length > 0 ? declaring : roles;
   return chosen.map(({ name, system, nodes }) => ({

@@ -14,6 +14,7 @@ export type Dialect = Spelling &
   ElectionHabits &
   ReplyHabits & {
     readonly loggedChanges: readonly LoggedChange[];
+    readonly hasConfigurations: boolean;
     /** Some entry is a configuration, or has a field that is named after members. */
     readonly mentionsMembers: boolean;
     readonly backlogs: Backlogs;
@@ -68,6 +69,7 @@ class Survey {
       ...elections,
       ...this.#replies.result(),
       loggedChanges: this.#changes.result(elections.voters.size),
+      hasConfigurations: this.#changes.hasConfigurations,
       mentionsMembers: this.#changes.mentionsMembers,
       backlogs: this.#backlogs,
     };

@@ -10,10 +10,14 @@ import { Poll } from './poll.ts';
 export interface ElectionHabits {
   /** The nodes that ever campaign or grant a vote, each with the time at which it first does. The others may be learners. */
   readonly voters: ReadonlyMap<string, number>;
+  /** The same for the nodes that campaign, which no learner does. */
+  readonly candidates: ReadonlyMap<string, number>;
   /** Voters record the votes that they send. */
   readonly showsSentVotes: boolean;
   /** Candidates may ask twice, and nothing marks the first round as a pre-vote. */
   readonly hasUnmarkedPreVotes: boolean;
+  /** They seem to ask once, but unread messages before their requests may have been a first round. */
+  readonly mayHidePreVotes: boolean;
   /** Only the request of a pre-vote is marked, so its reply looks like a vote. */
   readonly hasUnmarkedPreVoteReplies: boolean;
   /** A pre-vote request names the term after its sender's, instead of the sender's own. */
@@ -40,6 +44,7 @@ interface NodeState {
 
 export class ElectionSurvey {
   readonly #voters = new Map<string, number>();
+  readonly #candidates = new Map<string, number>();
   readonly #nodes = new DefaultMap<string, NodeState>(() => ({
     campaigns: new DefaultMap<number, Campaign>(() => ({})),
   }));
@@ -83,6 +88,7 @@ export class ElectionSurvey {
     this.#marksRequests ||= isPreVote === true;
     if (kind === 'receive') return;
     addFirst(this.#voters, node, time);
+    addFirst(this.#candidates, node, time);
     if (isPreVote) {
       state.preVoteTerm = term;
       return;
@@ -123,8 +129,10 @@ export class ElectionSurvey {
     const mixesRounds = hasUnmarkedPreVotes && !this.#showsSentVotes;
     return {
       voters: this.#voters,
+      candidates: this.#candidates,
       showsSentVotes: this.#showsSentVotes,
       hasUnmarkedPreVotes,
+      mayHidePreVotes: !isSettled && !hasUnmarkedPreVotes && this.#rounds.mayAskTwice,
       hasUnmarkedPreVoteReplies: this.#marksRequests && !this.#marksReplies,
       preVotesForNextTerm: this.#nextTerm.reaches(3 / 4),
       grantsWithOldTerm,

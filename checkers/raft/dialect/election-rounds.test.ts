@@ -184,7 +184,7 @@ it("doubts single votes without the first round's reply", () => {
   expect(doubts.map(({ what }) => what)).toContain('single votes');
 });
 
-it('finds a second vote amid gossip, if one election is free of it', () => {
+it('suspects a second vote amid gossip, which may be a round of pre-votes', () => {
   const c = founded();
   const gossip = (): void => {
     c.send('n3', 'n2', { load: 7 });
@@ -197,7 +197,7 @@ it('finds a second vote amid gossip, if one election is free of it', () => {
   gossip();
   c.append('n3', 'n2', 3, [1, 1], []);
   c.ask('n1', 'n2', 3, [1, 1]);
-  expect(c.rules()).toEqual(['two-votes']);
+  expect([c.rules(), c.suspected()]).toEqual([[], ['two-votes']]);
 });
 
 const voterSteps = {

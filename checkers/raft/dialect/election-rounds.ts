@@ -25,6 +25,10 @@ class Candidacy {
   readonly askedUnread = new Set<string>();
   /** The terms that it was asking for when an unread message arrived. */
   readonly unreadReplyTerms = new Set<number>();
+  /** An unread message has had an unread answer. */
+  hasUnreadExchange = false;
+  /** The terms for which it has sent a request after that. */
+  readonly termsAfterUnread = new Set<number>();
   hasGrant = false;
   /** A grant may have answered an unread request. */
   hasUnreadRequest = false;
@@ -46,6 +50,7 @@ export class RoundSurvey {
   readonly #lives = new DefaultMap<string, Life>(() => new Life());
   readonly #clearRounds = new Poll();
   readonly #possibleRounds = new Poll();
+  readonly #clearOrUnreadRounds = new Poll();
   readonly #singleRounds = new Poll();
   #hasUnreadPart = false;
   #hasCountedWin = false;
@@ -58,6 +63,11 @@ export class RoundSurvey {
   /** A transfer skips the first round. A repeated election looks like two rounds, but does not happen every time. */
   get asksTwice(): boolean {
     return this.#clearRounds.reaches(1 / 5) || this.#possibleRounds.reaches(1);
+  }
+
+  /** The same, if each unread exchange before a request was a first round. It may as well have been gossip. */
+  get mayAskTwice(): boolean {
+    return this.#clearOrUnreadRounds.reaches(1 / 5);
   }
 
   /** A grant with an earlier term is often a pre-vote. It is a vote if candidates win with it, and do not ask again. */
@@ -80,6 +90,7 @@ export class RoundSurvey {
   }
 
   #addReceived({ peer, message }: Transfer, candidacy: Candidacy): void {
+    if (isUnread(message) && candidacy.askedUnread.has(peer)) candidacy.hasUnreadExchange = true;
     if (message.type === 'vote-reply') {
       if (message.granted) addGrant(peer, message, candidacy);
       // A reply without an outcome may have another name for it.
@@ -93,11 +104,13 @@ export class RoundSurvey {
   #addWin(term: number, life: Life): void {
     const { grantedTerms, hasGrant, oldTermGrants, preparedTerms, repeatedTerms } = life.candidacy;
     const isUnclear = !preparedTerms.has(term) && life.candidacy.mayHideRound(term);
+    const followsUnread = life.candidacy.termsAfterUnread.has(term);
     life.ledTerm = term;
     life.candidacy = new Candidacy();
     if (!hasGrant || isUnclear) return;
     this.#hasCountedWin = true;
     this.#clearRounds.add(preparedTerms.has(term));
+    this.#clearOrUnreadRounds.add(preparedTerms.has(term) || followsUnread);
     this.#possibleRounds.add(preparedTerms.has(term) || grantedTerms.has(term - 1));
     if (oldTermGrants.of(term).size > 0) this.#singleRounds.add(!repeatedTerms.has(term));
   }
@@ -107,6 +120,7 @@ function addRequest(voter: string, { term, last, omitsIndex }: VoteRequest, life
   const { asked, askedUnread, grants, oldTermGrants, preparedTerms, repeatedTerms } = life.candidacy;
   asked.set(voter, term);
   askedUnread.delete(voter);
+  if (life.candidacy.hasUnreadExchange) life.candidacy.termsAfterUnread.add(term);
   if (grants.of(term).has(voter)) preparedTerms.add(term);
   if (oldTermGrants.of(term).has(voter)) repeatedTerms.add(term);
   // A real request may leave after its sender has begun to follow or lead, but its log has no entry of that term.

@@ -131,7 +131,7 @@ it.each([
   [12, 4],
   [16, 6],
   [14, 7],
-])('states a doubt if a restarted node goes back from entry %i to %i', (prev, conflictIndex) => {
+])('suspects a loss if a restarted node goes back from entry %i to %i', (prev, conflictIndex) => {
   const findingsAfter = (before: (c: Cluster) => void) => {
     const c = withLog();
     before(c);
@@ -141,12 +141,25 @@ it.each([
   };
   expect(findingsAfter(() => {})).toMatchObject({
     breaches: [],
-    doubts: [
-      { what: 'a possible loss of entries', why: expect.stringContaining(`no entry ${conflictIndex}`) },
+    suspicions: [
+      { rule: 'entries-forgotten', sentence: expect.stringContaining(`no entry ${conflictIndex}`) },
     ],
   });
   expect(findingsAfter((c) => refuse(c, 'n1', 1, prev, { conflictIndex }))).toMatchObject({
     breaches: [],
     doubts: [{ what: 'some refused appends' }],
   });
+});
+
+it.each([
+  ['only suspected if an earlier reply is still missing', true, [[], ['entries-forgotten']]],
+  ['a breach if all earlier appends were answered', false, [['entries-forgotten'], []]],
+])('a refusal after a shorter append is %s', (_, isHeldBack, expected) => {
+  const c = cluster();
+  if (isHeldBack) c.send('n1', 'n3', { term: 1, prevLogIndex: 5, prevLogTerm: 1, leaderCommit: 1 });
+  for (let last = 1; last < 80; last++) c.append('n1', 'n3', 1, [last, 1], [1], 1);
+  c.append('n1', 'n3', 1, [1, 1], [1], 1);
+  for (let i = 0; i < 40; i++) c.append('n1', 'n3', 1, [3, 1], [], 1);
+  refuse(c, 'n1', 1, 3, { conflictIndex: 2 });
+  expect([c.rules(), c.suspected()]).toEqual(expected);
 });

@@ -29,8 +29,8 @@ export class FloorRule {
   /** By node, the commit index in its last acceptance. */
   readonly #commits = new Map<string, number | undefined>();
   readonly #habits = new RefusalHabits();
-  /** The first explained refusal of each form. */
-  readonly #suspects = new Map<RefusalForm, readonly [Finding, Step]>();
+  /** The first explained refusal of each form, or the first of those that cannot have been held back. */
+  readonly #suspects = new Map<RefusalForm, readonly [Finding, MessageStep]>();
 
   constructor(knowledge: Knowledge, floors: Floors, refusals: Refusals) {
     this.#knowledge = knowledge;
@@ -55,11 +55,17 @@ export class FloorRule {
     const { doubts } = this.#knowledge;
     const proven: (readonly [Finding, Step])[] = [];
     for (const [form, suspect] of this.#suspects) {
-      if (this.#habits.proves(form)) proven.push(suspect);
+      const [{ rule, fact }, step] = suspect;
+      if (this.#habits.proves(form) && !step.answer.mayBeHeldBack) proven.push(suspect);
+      else if (this.#habits.proves(form))
+        this.#knowledge.suspect(
+          rule,
+          `${fact}, unless that was its late reply to an earlier append; give each request an \`id\` that its reply repeats`,
+        );
       else if (form === 'back-off' && !this.#habits.backsOff)
-        doubts.set(
-          'a possible loss of entries',
-          `${suspect[0].fact}, but it may only have gone back by a round number of entries, or by half`,
+        this.#knowledge.suspect(
+          rule,
+          `${fact}, unless it only went back by a round number of entries, or by half; in \`raftMessage\`, leave out \`conflictIndex\` if it does that, and otherwise give the follower's \`lastLogIndex\``,
         );
       else doubts.set('some refused appends', 'a follower that has lost nothing may refuse in that way too');
     }
@@ -154,7 +160,9 @@ export class FloorRule {
     if (isExplained || form !== 'denial' || Math.max(send, receive) < floor.at)
       this.#habits.add(form, isExplained);
     if (missingIndex > floor.entry.index) return this.#knowledge.count('entries-forgotten');
-    if (!isExplained || this.#suspects.has(form)) return;
+    const [, first] = this.#suspects.get(form) ?? [];
+    const isBetter = first === undefined || (first.answer.mayBeHeldBack && !step.answer.mayBeHeldBack);
+    if (!isExplained || !isBetter) return;
     const said = `told ${step.peer} that it had no entry ${missingIndex}`;
     const what = restart === undefined ? `accepted a shorter log, and ${said}` : said;
     const found = this.#belowFloor('entries-forgotten', step, floor, what);

@@ -95,6 +95,10 @@ export class ChangeSurvey {
     return marked;
   }
 
+  get hasConfigurations(): boolean {
+    return [...this.#terms.values()].some(({ configurations }) => configurations.size > 0);
+  }
+
   /** Whether the store may make a change that it never sends. An ordinary field counts too, since it may mark that change. */
   get mentionsMembers(): boolean {
     return [...this.#terms.values()].some(

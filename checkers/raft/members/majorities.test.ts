@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { network } from '../cluster.fixture.ts';
-import { learnerDoubt } from '../rules/knowledge.ts';
 import type { RequestedChange } from './requested-change.ts';
 
 const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -51,8 +50,9 @@ function fiveNodes(votersOnly = false, firstVotes = all.length) {
     },
     /** A vote that comes too late to matter. */
     voteLate: (voter: string) => nodes.send(voter, leader, { term, voteGranted: true }),
-    findings: () => nodes.findings({ requestedChanges }),
+    findings: (hasLearners = false) => nodes.findings({ requestedChanges, hasLearners }),
     rules: () => nodes.rules({ requestedChanges }),
+    suspected: () => nodes.suspected({ requestedChanges }),
   };
   cluster.elect(all, firstVotes);
   return cluster;
@@ -60,9 +60,37 @@ function fiveNodes(votersOnly = false, firstVotes = all.length) {
 
 const first = (count: number) => all.slice(0, count);
 
+describe('an election by two of five nodes that all grant votes', () => {
+  const rule = ['leader-without-majority'];
+  const elected = (votersOnly = false) => {
+    const c = fiveNodes(votersOnly, 2);
+    c.commit(all);
+    all.slice(2).forEach(c.voteLate);
+    return c;
+  };
+
+  it('is a breach in a store without a sign of learners', () => {
+    expect(elected().rules()).toEqual(rule);
+  });
+
+  it('is a suspicion if a status names a learner', () => {
+    const { breaches, suspicions } = elected().findings(true);
+    expect(breaches).toEqual([]);
+    expect(suspicions).toMatchObject([{ sentence: expect.stringContaining('votersOnly: true') }]);
+  });
+
+  it('is a breach again if only voters are asked, or if the others campaign', () => {
+    const campaigning = elected();
+    for (const candidate of ['n2', 'n3', 'n4'])
+      campaigning.elect([candidate, ...all.filter((n) => n !== candidate)]);
+    for (const c of [elected(true), campaigning])
+      expect(c.findings(true).breaches).toMatchObject([{ rule: rule[0] }]);
+  });
+});
+
 describe('entries that only state the members', () => {
   it.each([1, 3])('leave the majority alone, at the start of %i terms', (terms) => {
-    const c = fiveNodes();
+    const c = fiveNodes(true);
     for (let term = 1; term <= terms; term++) {
       if (term > 1) c.elect(all);
       c.commit(all, configuration);
@@ -175,21 +203,21 @@ describe('a requested change', () => {
   });
 
   it.each([
-    ['had voted before', all.slice(2), ['leader-without-majority']],
-    ['had not voted', [], []],
-  ])('of nodes that %s leaves an earlier election by two with %j', (_, lateVoters, rules) => {
+    ['had voted before', all.slice(2)],
+    ['had not voted', []],
+  ])('of nodes that %s makes an earlier election by two a suspicion', (_, lateVoters) => {
     const c = fiveNodes(false, 2);
     c.commit(all);
     lateVoters.forEach(c.voteLate);
     replaceAll(c);
-    expect(c.rules()).toEqual(rules);
+    expect([c.rules(), c.suspected()]).toEqual([[], ['leader-without-majority']]);
   });
 
   it('casts no doubt on an earlier election by a majority of all nodes', () => {
     const c = fiveNodes(false, 3);
     c.commit(all);
     replaceAll(c);
-    expect(c.findings().doubts.map(({ what }) => what)).not.toContain(learnerDoubt);
+    expect(c.suspected()).toEqual([]);
   });
 
   it('may leave one voter among learners that were asked for votes', () => {
@@ -203,7 +231,7 @@ describe('a requested change', () => {
   });
 
   it('does not excuse an earlier commit', () => {
-    const c = fiveNodes();
+    const c = fiveNodes(true);
     c.commit(first(2));
     c.request('n5', first(4));
     c.request('n4', first(3));
@@ -212,7 +240,6 @@ describe('a requested change', () => {
 
   it.each([
     [4, 3, []],
-    [4, 2, ['commit-without-majority']],
     [3, 2, []],
     [3, 1, ['commit-without-majority']],
     [2, 1, ['commit-without-majority']],
@@ -225,13 +252,13 @@ describe('a requested change', () => {
     expect(c.rules()).toEqual(rules);
   });
 
-  it('shows that no removal was in the backlog before it', () => {
+  it('suggests that no removal was in the backlog before it', () => {
     const c = fiveNodes();
     c.commit(all);
     c.request('n5', first(4));
     c.commit(first(2));
     c.request('n4', first(3));
-    expect(c.rules()).toEqual(['commit-without-majority']);
+    expect(c.suspected()).toEqual(['commit-without-majority']);
   });
 
   it('to four members may be followed by a removal that is still in the backlog', () => {
@@ -243,7 +270,7 @@ describe('a requested change', () => {
     expect(c.rules()).toEqual([]);
     expect(c.findings().doubts).toMatchObject([{ what: 'the exact size of a majority' }]);
     c.idle();
-    expect(c.rules()).toEqual(['commit-without-majority']);
+    expect([c.rules(), c.suspected()]).toEqual([[], ['commit-without-majority']]);
   });
 
   it.each([
@@ -322,7 +349,7 @@ describe("a store's own change", () => {
   });
 
   it('does not excuse a commit before the first one', () => {
-    const c = fiveNodes();
+    const c = fiveNodes(true);
     c.commit(first(2));
     c.commit(all, configuration);
     expect(c.rules()).toEqual(['commit-without-majority']);

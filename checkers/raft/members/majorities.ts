@@ -38,6 +38,10 @@ export class Majorities {
   readonly #changesItself: boolean;
   /** A request may have promoted them, so they may have begun as learners. */
   readonly #promotable: ReadonlySet<string>;
+  /** The store has configuration entries, or is asked to change its members. */
+  readonly #hasMembership: boolean;
+  /** How many nodes campaign before the first change, if any other may be a learner that grants votes. */
+  readonly #sureVoterCount: number | undefined;
   /** The changes that are still to come, last first. */
   readonly #requested: RequestedChange[];
   readonly #logged: LoggedChange[];
@@ -49,7 +53,7 @@ export class Majorities {
   #latestTerm = -Infinity;
   #firstVoterCount: number | undefined;
 
-  constructor(dialect: Dialect, requested: readonly RequestedChange[]) {
+  constructor(dialect: Dialect, requested: readonly RequestedChange[], hasLearners: boolean) {
     const { voters, loggedChanges } = dialect;
     const unasked = loggedChanges.filter(
       ({ time }) => time === undefined || !requested.some((change) => isKnownToCover(change, time)),
@@ -57,6 +61,9 @@ export class Majorities {
     this.doubtsOnlyUnreadEntries = requested.length === 0 && unasked.length > 0 && unasked.every(isUnread);
     this.#promotable = promotableNodes(dialect, requested);
     this.#everVoting = new Set(voters.keys());
+    this.#hasMembership = dialect.hasConfigurations || requested.length > 0;
+    this.#sureVoterCount =
+      hasLearners || this.#hasMembership ? countEarlyCandidates(dialect, requested) : undefined;
     this.#changesItself = unasked.some(({ time = 0 }) => time >= 0);
     this.#logged = (this.#changesItself ? loggedChanges : unasked).toReversed();
     this.#requested = requested.toReversed();
@@ -198,6 +205,18 @@ export class Majorities {
     return count >= minSelfMadeSize && 2 * count === this.#voters.confirmedIn(term).length;
   }
 
+  /** The same, in a store that shows that it can remove one. */
+  mayHoldBackRemoval(count: number, mandate: Mandate): boolean {
+    return this.#hasMembership && this.isEnoughAfterRemoval(count, mandate);
+  }
+
+  /** Before any change, whether so many nodes would be a majority if those that never campaign were learners. */
+  isEnoughAmongLearners(count: number): boolean {
+    if (this.#sureVoterCount === undefined || this.#voters.haveChanged) return false;
+    const asksOnlyVoters = [...this.#candidacies.values()].some((each) => each.asksOnlyVoters);
+    return !asksOnlyVoters && count >= majorityOf(this.#sureVoterCount);
+  }
+
   #revise(mandate: Mandate, isCurrent: boolean): void {
     mandate.voters = this.#voters.presumedIn(mandate.term);
     const confirmed = isCurrent ? this.#voters.confirmedIn(mandate.term).length : 0;
@@ -222,12 +241,23 @@ export class Majorities {
   }
 }
 
-/** A node that has granted a vote before a request names it began as a voter. That is false only for a store that asks its learners. */
+/** A node that has granted a vote before a request names it began as a voter. A store that asks its learners is only suspected. */
 function promotableNodes({ voters }: Dialect, requested: readonly RequestedChange[]): ReadonlySet<string> {
   const beganAsVoter = (node: string, namedAt: number): boolean => (voters.get(node) ?? Infinity) < namedAt;
   return new Set(
     requested.flatMap(({ from, targets }) => targets.filter((node) => !beganAsVoter(node, from))),
   );
+}
+
+function countEarlyCandidates(
+  { candidates, loggedChanges }: Dialect,
+  requested: readonly RequestedChange[],
+): number {
+  const firstChangeAt = Math.min(
+    ...requested.map(({ from }) => from),
+    ...loggedChanges.map(({ time = Infinity }) => time),
+  );
+  return [...candidates.values()].filter((time) => time < firstChangeAt).length;
 }
 
 function isUnread({ time }: LoggedChange): boolean {

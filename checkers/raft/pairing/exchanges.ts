@@ -69,12 +69,14 @@ export class Exchanges {
     const key = this.#keyOf(reply);
     const queue = this.#queues.get(key) ?? new OpenRequests();
     const { term = this.#maxReplyTerm } = reply.message;
-    const mayBeOvertaken = term < this.#maxReplyTerm && queue.hasOvertaken(term);
+    const mayBeHeldBack = queue.hasOvertaken(term);
+    const isOfOldTerm = term < this.#maxReplyTerm;
     this.#maxReplyTerm = Math.max(this.#maxReplyTerm, term);
     const byIndex = this.#byMatchIndex(reply, queue);
     const answer = byIndex ?? this.#byOtherMeans(reply, queue, key);
     if (queue.isSettled) this.#queues.delete(key);
-    return mayBeOvertaken && byIndex === undefined ? { ...answer, madeAfter: -1 } : answer;
+    if (!mayBeHeldBack || byIndex !== undefined) return answer;
+    return { ...answer, mayBeHeldBack, ...(isOfOldTerm && { madeAfter: -1 }) };
   }
 
   /** Such a reply speaks for itself, so it may be repeated, or stand for several. */

@@ -64,10 +64,10 @@ describe('two copies of an entry', () => {
     ],
     [{ body: 'CAE=' }, { body: 'CAEQAA==' }],
   ])('are in doubt as %j and %j', (a, b) => {
-    expect(findingsOf({ data: a }, { data: a }).doubts).toEqual([]);
+    expect(findingsOf({ data: a }, { data: a }).suspicions).toBeUndefined();
     expect(findingsOf({ data: a }, { data: b })).toMatchObject({
       breaches: [],
-      doubts: [{ what: 'the commands of some entries' }],
+      suspicions: [{ rule: 'diverged' }],
     });
   });
 

@@ -130,10 +130,9 @@ export class CommitRules {
     }
     const who = holders.length === 0 ? 'no other node' : `only ${list(holders)}`;
     const fact = `${committed}, which ${who} had received and acknowledged`;
-    return {
-      ...finding('commit-without-majority', fact, causes, index),
-      ...(holders.length > 0 && { fitsFewerMembers: true }),
-    };
+    const found = finding('commit-without-majority', fact, causes, index);
+    if (holders.length === 0) return found;
+    return this.#knowledge.proveMinority({ ...found, fitsFewerMembers: true }, reign, copies);
   }
 
   /** Whether only this leader can have counted its copies. */

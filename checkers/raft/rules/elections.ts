@@ -36,12 +36,12 @@ export class ElectionRules {
   constructor(knowledge: Knowledge) {
     this.#knowledge = knowledge;
     if (knowledge.dialect.hasUnmarkedPreVotes)
-      knowledge.doubts.set(
+      knowledge.wideDoubts.set(
         'single votes',
         'candidates may ask twice, and nothing marks the first round as a pre-vote',
       );
     else if (knowledge.dialect.grantsWithOldTerm && !knowledge.dialect.showsSentVotes)
-      knowledge.doubts.set(
+      knowledge.wideDoubts.set(
         'single votes',
         'a vote does not carry its term, and voters do not record their votes',
       );
@@ -149,7 +149,7 @@ export class ElectionRules {
     }
     if (votes >= quorum) {
       if (dialect.showsVotes) this.#knowledge.doubtLearners(reign, maxVotes);
-      if (quorum > 1) this.#knowledge.countMajority('leader-without-majority', reign, votes);
+      if (quorum > 1) this.#knowledge.countMajority('leader-without-majority', reign, votes, maxVotes);
       else if (votes > 1) doubts.set('some elections', 'the members may have changed');
       const needsOwnVote = quorum > 1 && maxVotes === quorum;
       return (needsOwnVote ? this.#castVote(leader, term, { candidate: leader, at }) : undefined) ?? ofRivals;
@@ -166,10 +166,9 @@ export class ElectionRules {
     const causes = counted.flatMap((grant) => [grant?.sentAs, grant?.number]);
     const count = `${maxVotes > votes ? 'at most ' : ''}${plural(maxVotes, 'vote')}`;
     const fact = `${leader} led term ${term} with ${maxVotes === 1 ? 'only its own vote' : `${count}, counting its own, of the ${quorum} that it needed`}`;
-    return {
-      ...finding('leader-without-majority', fact, causes),
-      ...(maxVotes > 1 && { fitsFewerMembers: true }),
-    };
+    const found = finding('leader-without-majority', fact, causes);
+    if (maxVotes === 1) return found;
+    return this.#knowledge.proveMinority({ ...found, fitsFewerMembers: true }, reign, maxVotes) ?? ofRivals;
   }
 
   #checkRivals({ leader, term }: Reign): Finding | undefined {

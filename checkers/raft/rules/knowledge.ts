@@ -1,5 +1,6 @@
 // What the rules share: the logs, the leaders and the voters, as far as the steps up to now have shown them.
 
+import { plural } from '../../plural.ts';
 import { DefaultMap } from '../collections.ts';
 import type { Dialect } from '../dialect/dialect.ts';
 import { type Append, endOf, type Position, type RaftRecording } from '../events.ts';
@@ -22,6 +23,8 @@ export interface Circumstances {
   readonly commitSamples: readonly CommitSample[];
   /** In order of time. */
   readonly powerLosses?: readonly PowerLoss[];
+  /** Some node has said that it is a learner. */
+  readonly hasLearners?: boolean;
 }
 
 export const undisturbed: Circumstances = {
@@ -68,12 +71,6 @@ export function finding(
   return { rule, fact, causes, ...(index !== undefined && { index }) };
 }
 
-/** A breach, unless an entry that was not read explains it. */
-export const minorityDoubt = 'a decision by a minority';
-
-/** A breach, unless the leader has asked learners. */
-export const learnerDoubt = 'an election by a minority of the nodes that were asked';
-
 export class Knowledge {
   readonly dialect: Dialect;
   readonly source: RaftRecording['source'];
@@ -85,6 +82,10 @@ export class Knowledge {
   readonly reigns = new DefaultMap<number, Reign[]>(() => []);
   /** What was not checked, and why. */
   readonly doubts = new Map<string, string>();
+  /** The same, for what the adapter could have made visible, and what turns off whole rules. */
+  readonly wideDoubts = new Map<string, string>();
+  /** By rule, the first case that is a breach unless the store has some habit, with what settles that. */
+  readonly suspicions = new Map<RaftRuleName, string>();
   /** How many cases each rule has decided. */
   readonly cases = new Map<RaftRuleName, number>();
   /** The index up to which nodes may have had entries before any leader sent one. */
@@ -107,11 +108,16 @@ export class Knowledge {
     this.#majorities = new Majorities(
       dialect,
       hasTimes ? requestedChanges : [asEndlessChange(requestedChanges)],
+      circumstances.hasLearners === true,
     );
   }
 
   count(rule: RaftRuleName): void {
     this.cases.set(rule, (this.cases.get(rule) ?? 0) + 1);
+  }
+
+  suspect(rule: RaftRuleName, sentence: string): void {
+    if (!this.suspicions.has(rule)) this.suspicions.set(rule, sentence);
   }
 
   learn(step: Step): void {
@@ -204,24 +210,44 @@ export class Knowledge {
     return this.reigns.get(entry.term)?.some(({ last }) => last && this.logs.contains(last, entry)) === true;
   }
 
-  /** Counts a case in which the leader had so many nodes on its side, unless that is a majority only for some of its possible members. */
-  countMajority(rule: RaftRuleName, reign: Reign, nodeCount: number): void {
+  /**
+   * Counts a case in which the leader had so many nodes on its side, unless that is a majority only for some of its possible members.
+   * `maxCount` includes the nodes whose replies were not read.
+   */
+  countMajority(rule: RaftRuleName, reign: Reign, nodeCount: number, maxCount = nodeCount): void {
     if (this.#majorities.isEnough(nodeCount, reign)) this.count(rule);
-    else if (this.#majorities.doubtsOnlyUnreadEntries)
-      this.doubts.set(
-        minorityDoubt,
-        `${reign.leader} had only ${nodeCount} nodes on its side in term ${reign.term}, but an unread entry may have changed the members`,
+    else if (this.#majorities.doubtsOnlyUnreadEntries && !this.#majorities.isEnough(maxCount, reign))
+      this.suspect(
+        rule,
+        `${reign.leader} had only ${plural(maxCount, 'node')} on its side in term ${reign.term}, which is correct only if an entry that was not read has changed the members; map the entries with \`raftMessage\`, or pass --allow ${rule} if the store changes its members`,
       );
     else this.doubts.set('the exact size of a majority', 'the members may have changed');
   }
 
   /** For an election that breaks no rule, and had at most so many votes. */
   doubtLearners(reign: Reign, votes: number): void {
-    if (this.doubts.has(learnerDoubt) || !this.#majorities.needsLearners(votes, reign)) return;
+    if (!this.#majorities.needsLearners(votes, reign)) return;
     const count = votes === 1 ? 'only its own vote' : `${votes} votes`;
-    this.doubts.set(
-      learnerDoubt,
-      `${reign.leader} led term ${reign.term} with ${count}, which is correct only if it asked learners; if the store never does, add \`votersOnly: true\` to its vote requests in \`raftMessage\`, which makes this a violation`,
+    this.#suspectLearners('leader-without-majority', `${reign.leader} led term ${reign.term} with ${count}`);
+  }
+
+  /** For a decision by `count` nodes that is short of a majority. Returns the breach, unless learners or an unsent removal may explain it. */
+  proveMinority(found: Finding, reign: Reign, count: number): Finding | undefined {
+    const { rule, fact } = found;
+    if (this.#majorities.isEnoughAmongLearners(count)) this.#suspectLearners(rule, fact);
+    else if (rule === 'commit-without-majority' && this.#majorities.mayHoldBackRemoval(count, reign))
+      this.suspect(
+        rule,
+        `${fact}, and that is correct only if it had removed a voter with an entry that it never sent; test an odd number of fixed members, and pass --allow ${rule} where members change`,
+      );
+    else return found;
+    return undefined;
+  }
+
+  #suspectLearners(rule: RaftRuleName, fact: string): void {
+    this.suspect(
+      rule,
+      `${fact}, and that is correct only if the store asks learners for their votes; if it never does, add \`votersOnly: true\` to its vote requests in \`raftMessage\`, and otherwise pass --allow ${rule}`,
     );
   }
 

@@ -87,9 +87,9 @@ export class MatchingRules {
     }
     const difference = differenceOf(first, seen);
     if (difference === undefined && first.bytesHash !== seen.bytesHash)
-      this.#knowledge.doubts.set(
-        'the commands of some entries',
-        'their copies differ in bytes that may encode the same command; give each entry a `hash` of its command in `raftMessage`',
+      this.#knowledge.suspect(
+        'diverged',
+        `two copies of ${entryText({ index, term })} differ in bytes, which is correct only if they encode the same command; give each entry a \`hash\` of its decoded command in \`raftMessage\``,
       );
     else this.#knowledge.count('diverged');
     if (difference === undefined) return undefined;

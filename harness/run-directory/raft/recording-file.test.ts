@@ -52,7 +52,7 @@ test('so does one that ends at a gap, and says why', async () => {
   expect(recording && checkRaft(recording)).toMatchObject({
     breaches: [{ rule: 'entries-forgotten' }],
     doubts: expect.arrayContaining([
-      { what: expect.stringContaining('after'), why: 'the capture on n2 lost packets' },
+      { what: expect.stringContaining('after'), why: 'the capture on n2 lost packets', isWide: true },
     ]),
   });
 });
@@ -61,7 +61,7 @@ test('one with appends that were read in part keeps its doubts and its advice', 
   const recording = await readRaftRecording(`${kept}-unread-parts`);
   expect(recording && checkRaft(recording)).toMatchObject({
     breaches: [],
-    doubts: expect.arrayContaining([expect.objectContaining({ what: 'the commands of some entries' })]),
+    suspicions: [{ rule: 'diverged' }],
     unreadExamples: [{ origin: { method: '/append' }, hasUnreadEntries: true, mayHoldSnapshot: true }],
   });
 });

@@ -193,11 +193,11 @@ export const turnedOff = {
 
 export const undeclaredRaft = {
   id: 'undeclared-raft',
-  level: 'warning',
-  effect: 'valid',
+  level: 'detail',
+  effect: 'stall',
   text: {
     what: 'A breach of Raft’s rules',
-    nodes: 'A store without `raft: true`',
+    nodes: 'A store without `raft: true` or `raft: false`',
     howLong: 'The whole run',
     why: 'It may use the paper’s names for another protocol.',
   },
@@ -211,7 +211,7 @@ export const staleTerm = {
     what: 'A node that keeps sending requests of an old term',
     nodes: 'A Raft store',
     howLong: 'The whole run. It is listed if it goes on for 5 s without a fault, and outlasts the last one.',
-    why: 'Raft is safe under any delay.',
+    why: 'Raft is safe under any delay, and its rules and the recovery are still checked.',
   },
 } as const satisfies Excuse;
 
@@ -239,19 +239,27 @@ export const idleRaftRules = {
   },
 } as const satisfies Excuse;
 
-/** These need attention: the check was cut short, messages were not understood, pre-votes have no mark, a minority may have decided, or entries may be lost or differ. */
-const wideRaftDoubts =
-  /for (?:the messages|single votes|(?:a decision|an election) by a minority|a possible loss|the commands)/;
+export const unreadRaft = {
+  id: 'unread-raft',
+  level: 'warning',
+  effect: 'valid',
+  text: {
+    what: 'Messages of Raft that were not recorded or not understood, or votes that cannot be told from pre-votes',
+    nodes: 'A Raft store',
+    howLong: 'Only those messages',
+    why: 'The other messages break no rule.',
+  },
+} as const satisfies Excuse;
 
 export const raftDoubt = {
   id: 'raft-doubt',
-  level: ({ signature }) => (wideRaftDoubts.test(signature) ? 'warning' : 'detail'),
+  level: 'detail',
   effect: 'valid',
   text: {
-    what: 'A case that Raft’s messages leave open',
+    what: 'A case that Raft’s messages do not decide, and that suggests no breach',
     nodes: 'A Raft store',
     howLong: 'Only that case',
-    why: 'A guess neither convicts nor acquits.',
+    why: 'A correct store sends the same messages whenever one is unread, or its members change.',
   },
 } as const satisfies Excuse;
 
@@ -330,6 +338,7 @@ export const gapExcuses: readonly Excuse[] = [
   turnedOff,
   unseenRaft,
   idleRaftRules,
+  unreadRaft,
   raftDoubt,
   unreadSetting,
 ];
@@ -355,6 +364,7 @@ export const listedExcuses = [
   staleTerm,
   unseenRaft,
   idleRaftRules,
+  unreadRaft,
   raftDoubt,
   absentKeyError,
   unconnectedProgram,

@@ -11,6 +11,9 @@ import type { JudgedRun } from '../excuses/excuse.ts';
 import { listPowerLosses } from '../excuses/power-damage.ts';
 import { requestedChangesOf } from './requested-changes.ts';
 
+/** What stores call a node that does not vote. */
+const learnerRole = /learner|non.?vot|observer/i;
+
 export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine[] = []): Circumstances {
   const { plan, timeline } = run;
   const timeOf = ({ index }: FaultCall): number => timeline.history.time(index);
@@ -31,6 +34,7 @@ export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine
     powerLosses: listPowerLosses(timeline.history, timeline.calls),
     requestedChanges: requestedChangesOf(timeline.history, changeCalls, plan.nodes),
     firstFaultAt: firstFault === undefined ? Infinity : timeOf(firstFault),
+    hasLearners: statusLines.filter(isSample).some(({ role = '' }) => learnerRole.test(role)),
     commitSamples: statusLines
       .filter(isSample)
       .flatMap(({ node, time, commitIndex, appliedIndex = Infinity }) =>

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { addUp, conclusionOf } from '../../../checkers/checklist.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { checkRaft } from '../../../checkers/raft/check-raft.ts';
@@ -26,7 +27,7 @@ it('counts what a valid run has checked, and lists the rules without a case', ()
   expect(excused).toMatchObject([
     { excuse: 'idle-raft-rules', signature: expect.stringContaining('term-lost') },
     {
-      excuse: 'raft-doubt',
+      excuse: 'unread-raft',
       signature: expect.stringContaining('not understood'),
       reason: "they may be Raft's; map them with `raftMessage` in the adapter",
     },
@@ -185,11 +186,28 @@ it.each([
   expect(judge(c.findings()).result.validity).toBe(validity);
 });
 
-it('warns of two copies of an entry whose bytes differ', () => {
+it('is unknown for two copies of an entry whose bytes differ, whatever other runs show', () => {
   const c = cluster();
   for (const data of ['CAE=', 'CAI='])
     c.send('n1', 'n2', { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [{ term: 1, data }] });
-  expect(judge(c.findings()).excused?.filter((event) => levelOf(event) === 'warning')).toMatchObject([
-    { signature: "Raft's rules for the commands of some entries" },
-  ]);
+  const { result, items } = judge(c.findings());
+  expect(result).toMatchObject({ validity: 'unknown', summary: expect.stringContaining('`hash`') });
+  expect(conclusionOf(addUp([...judge(cluster().findings()).items, ...items]))).toBe('unknown');
+  expect(judge(c.findings(), ['diverged']).result.validity).toBe('valid');
+});
+
+it('is unknown for a breach without a declaration, whatever other runs show', () => {
+  const c = cluster();
+  const undeclared = (allow: string[] = []) =>
+    judgeRaft(c.findings(), { plan: { allow } } as unknown as JudgedRun).judgement;
+  expect(undeclared()).toBeUndefined();
+  for (const candidate of ['n1', 'n3']) c.ask(candidate, 'n2', 2, [1, 1]);
+  expect(undeclared()).toMatchObject({
+    result: {
+      validity: 'unknown',
+      summary: expect.stringMatching(/^two-votes: .*`raft: true`.*`raft: false`/),
+    },
+    items: [{ status: 'not-shown', obstacle: 'stall' }],
+  });
+  expect(undeclared(['two-votes'])).toBeUndefined();
 });

@@ -79,8 +79,8 @@ it('gives each group its own table, and escapes the names', () => {
 
 it('calls a breach a warning only if the system is not held to the rules', () => {
   const findings = cluster().findings();
-  expect(render(findings)).toContain('only a warning');
-  expect(render(findings, { ...run.plan, isKnownRaft: true })).not.toContain('only a warning');
+  expect(render(findings)).toContain('makes the run unknown');
+  expect(render(findings, { ...run.plan, isKnownRaft: true })).not.toContain('makes the run unknown');
 });
 
 it('shows how to map an unread message', () => {

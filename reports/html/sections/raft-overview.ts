@@ -31,7 +31,7 @@ export function raftOverview(view: RunView): Html | undefined {
   const { overview, doubts } = findings;
   const advice = raftAdviceLines(view.run).join('\n');
   return html`${figures(findings)}
-${isHeldToRaft(plan) ? undefined : html`<p>The adapter does not declare <code>raft: true</code>, so a broken rule is only a warning.</p>`}
+${isHeldToRaft(plan) ? undefined : html`<p>The adapter does not declare <code>raft: true</code>, so a broken rule makes the run unknown.</p>`}
 ${doubts.map(({ what, why }) => html`<p>${prose(shortened(`Not checked: ${what}, since ${why}.`, 600))}</p>`)}
 ${advice === '' ? undefined : html`<pre>${advice}</pre>`}${folded('Cases by rule', ruleTable(findings))}
 ${overview.groups.length === 0 ? undefined : groupParts(overview, view.spans)}`;

@@ -20,7 +20,7 @@ export function raftSection({ run }: RunView): Html | undefined {
     (scene) => html`<li>${folded(sceneText(scene), raftLogs(scene.nodes, scene.from, breach.index))}</li>`,
   );
   return html`${run.verdict.sentence.includes(sentence) && isHeldToRaft(run.plan) ? undefined : html`<p class="lead">${prose(asSentence(sentence))}</p>`}
-${isHeldToRaft(run.plan) ? undefined : html`<p>This is a warning. With <code>raft: true</code> in the adapter, it is a violation.</p>`}
+${isHeldToRaft(run.plan) ? undefined : html`<p>With <code>raft: true</code> in the adapter, this is a violation. With <code>raft: false</code>, the rules are not checked.</p>`}
 ${raftLogs(last.nodes, breach.node, breach.index)}
 <p class="quiet">${raftLogsLegend}</p>
 <h3>The messages that led there</h3>
