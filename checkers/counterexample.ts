@@ -187,8 +187,8 @@ export interface Counterexample {
   readonly happened?: string;
   /** The history does not show whether the write that was missed is lost, or was only missed. */
   readonly mayBeLost?: boolean;
-  /** An operation of the proof, by id, that returned normally after this HTTP error. The adapter may be at fault. */
-  readonly ignoredStatus?: { readonly operation: number; readonly status: number };
+  /** The shape that it would have if the history showed the missed data still gone after another write. */
+  readonly suspectedLoss?: ViolationShape;
   /** The observations in chronological order, one sentence each. */
   readonly observed: readonly string[];
   /** Why no order explains them, one clause each: the order that real time forces, and what contradicts it. */

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { budget } from './checker.ts';
-import { withConsistency } from './consistency/with-consistency.ts';
 import { History, type NewOp } from './history/history.ts';
-import { withIgnoredStatusFirst } from './ignored-statuses.ts';
+import { checkDespiteIgnoredStatuses } from './ignored-statuses.ts';
 import { type Json } from './json.ts';
 import { linearizable } from './linearizability/linearizable.ts';
 import { casRegister } from './objects/register/cas-register-model.ts';
@@ -18,16 +17,8 @@ function call(f: string, value: Json | undefined, status: number, completion = {
 
 async function checked(...calls: NewOp[][]) {
   const history = History.of(calls.flat().map((op, time) => ({ ...op, time })));
-  const result = withIgnoredStatusFirst(
-    await linearizable({ model: casRegister() }).check(history, budget({ timeMs: 60_000 })),
-    history,
-  );
-  expect(result.validity).toBe('invalid');
-  return withConsistency(
-    { ...result, parts: { linearizable: result } },
-    history,
-    { model: 'cas-register' },
-    budget({ timeMs: 60_000 }),
+  return checkDespiteIgnoredStatuses(history, (ops) =>
+    linearizable({ model: casRegister() }).check(ops, budget({ timeMs: 60_000 })),
   );
 }
 
@@ -44,14 +35,14 @@ test.each([
     502,
     [call('write', 1, 200), call('cas', [1, 2], 502, refused), call('read', undefined, 200, { value: 2 })],
   ],
-])('a violation says first that a %s returned after HTTP %i', async (f, status, calls) => {
-  const { summary, consistency } = await checked(...calls);
+])('a violation is unknown if it needs a %s that returned after HTTP %i', async (f, status, calls) => {
+  const { summary, validity } = await checked(...calls);
   expect(summary).toMatch(
     new RegExp(
       `^the adapter may have ignored an error: its ${f} on n2 returned normally after HTTP ${status}; `,
     ),
   );
-  expect(consistency?.summary).toContain('may misrepresent');
+  expect(validity).toBe('unknown');
 });
 
 test.each([
@@ -65,8 +56,17 @@ test.each([
     'a write that the proof does not need',
     [call('write', 7, 503), call('write', 1, 200), call('read', undefined, 200, { value: 9 })],
   ],
+  [
+    'a write that only the first violation needs',
+    [
+      call('write', 7, 503),
+      call('read', undefined, 200),
+      call('write', 1, 200),
+      call('read', undefined, 200),
+    ],
+  ],
 ])('the status of %s does not blame the adapter', async (_, calls) => {
-  const { summary, consistency } = await checked(...calls);
+  const { summary, validity } = await checked(...calls);
   expect(summary).not.toContain('adapter');
-  expect(consistency?.summary).toMatch(/^Not linearizable/);
+  expect(validity).toBe('invalid');
 });

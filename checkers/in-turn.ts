@@ -1,6 +1,7 @@
 // Runs two checkers on one history, in sequence.
 
 import { type Checker, type CheckResult, worst } from './checker.ts';
+import { withMissingData } from './consistency/missing-data.ts';
 import { areExplained, isExplained, withUnsearchedRest } from './known-violations.ts';
 
 /**
@@ -13,8 +14,10 @@ export function inTurn(first: Checker, second: Checker, known: readonly string[]
     async check(history, budget) {
       const result = await first.check(history, budget);
       if (result.validity === 'invalid') {
-        if (!areExplained(result.counterexamples ?? [], known)) return result;
-        return withHiddenViolations(result, await second.check(history, budget), known);
+        const { counterexamples = [] } = withMissingData(first.name, result, history);
+        if (!areExplained(counterexamples, known)) return result;
+        const behind = withMissingData(second.name, await second.check(history, budget), history);
+        return withHiddenViolations(result, behind, known);
       }
       const other = await second.check(history, budget);
       const isFirstWorse = worst([result.validity, other.validity]) !== other.validity;

@@ -1,8 +1,9 @@
-// Calls data missing instead of lost, unless the history shows a lasting loss. Shapes stay as they are, because gates accept them.
+// Decides whether data is lost or only missing. Unless the history shows a lasting loss, a read that misses it counts as stale.
 
 import type { CheckResult } from '../checker.ts';
 import type { Counterexample } from '../counterexample.ts';
 import type { History } from '../history/history.ts';
+import { areExplained, isLoss } from '../known-violations.ts';
 import { rewordViolations } from '../reword-violations.ts';
 import { hasLastingLoss } from './lasting-loss.ts';
 
@@ -15,14 +16,26 @@ export function withMissingData(checker: string, result: CheckResult, history: H
   return hasLastingLoss(history, result.counterexamples ?? []) ? result : rewordViolations(result, asMissing);
 }
 
-export function asMissing(violation: Counterexample): Counterexample {
-  const { title, sentence } = violation;
-  if (title === undefined || !/^lost (?:write|delete|element|append)$/.test(title)) return violation;
-  const missing = title.replace('lost', 'missing');
-  return { ...violation, title: missing, sentence: sentence.replace(title, missing) };
+/** Whether there are violations, and each is of a `known` kind or a symptom of one, as `withMissingData` will name it. */
+export function areKnown(
+  history: History,
+  violations: readonly Counterexample[],
+  known: readonly string[],
+): boolean {
+  if (known.length === 0) return false;
+  return areExplained(hasLastingLoss(history, violations) ? violations : violations.map(asMissing), known);
 }
 
-/** It goes by the sentence, since gates and campaigns store no counterexamples. A clause about the adapter may come first. */
-export function isOnlyMissing({ sentence }: Pick<Counterexample, 'sentence'>): boolean {
-  return /(?:^|; )missing (?:write|delete|element|append)\b/.test(sentence);
+export function asMissing(violation: Counterexample): Counterexample {
+  const { shape, title, sentence } = violation;
+  if (title === undefined || !isLoss(violation)) return violation;
+  const missing = title.replace('lost', 'missing');
+  const words = { title: missing, sentence: sentence.replace(title, missing) };
+  return { ...violation, ...words, shape: 'stale-read', mayBeLost: true, suspectedLoss: shape };
+}
+
+/** For the search for causes, to which missing data looks like lost data. */
+export function asSuspectedLoss(violation: Counterexample): Counterexample {
+  const { suspectedLoss } = violation;
+  return suspectedLoss === undefined ? violation : { ...violation, shape: suspectedLoss, mayBeLost: false };
 }

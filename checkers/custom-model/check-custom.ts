@@ -1,6 +1,7 @@
 // The library's checking functions, which accept the same models as `--model FILE`.
 
 import type { Budget, Checker, CheckResult } from '../checker.ts';
+import { withMissingData } from '../consistency/missing-data.ts';
 import type { History } from '../history/history.ts';
 import { type CheckOptions, check as checkComplete } from '../linearizability/check.ts';
 import { linearizable as linearizableComplete } from '../linearizability/linearizable.ts';
@@ -16,10 +17,16 @@ export async function check<State>(
   budget: Budget,
   options: CheckOptions = {},
 ): Promise<CheckResult> {
-  return checkComplete(history, completeModel(model), budget, options);
+  const result = await checkComplete(history, completeModel(model), budget, options);
+  return withMissingData('linearizable', result, history);
 }
 
 /** {@link check} as a checker. */
 export function linearizable<State>(options: { readonly model: CustomModel<State> } & CheckOptions): Checker {
-  return linearizableComplete({ ...options, model: completeModel(options.model) });
+  const checker = linearizableComplete({ ...options, model: completeModel(options.model) });
+  return {
+    name: checker.name,
+    check: async (history, budget) =>
+      withMissingData(checker.name, await checker.check(history, budget), history),
+  };
 }

@@ -2,14 +2,10 @@
 // verdicts.
 
 import type { Budget, CheckResult } from '../checker.ts';
+import { areKnown } from '../consistency/missing-data.ts';
 import { modelGuard, stuckModelText } from '../custom-model/model-guard.ts';
 import type { History } from '../history/history.ts';
-import {
-  areExplained,
-  isExplained,
-  withoutUnnamedStaleReads,
-  withUnsearchedRest,
-} from '../known-violations.ts';
+import { isExplained, withoutUnnamedStaleReads, withUnsearchedRest } from '../known-violations.ts';
 import type { Model } from '../model.ts';
 import { algorithmNames } from './check-subhistory.ts';
 import type { Hidden } from './explain/behind-known.ts';
@@ -75,7 +71,7 @@ export async function check<State>(
   const { counterexamples, ...extent } = verdicts.some(({ decision }) => decision.validity === 'invalid')
     ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumptionModel)
     : { counterexamples: [] };
-  const hidden = areExplained(counterexamples, known)
+  const hidden = areKnown(history, counterexamples, known)
     ? await lookBehindKnown(history, model, verdicts, budget, options)
     : undefined;
   const shown = hidden === 'nothing' ? withoutUnnamedStaleReads(counterexamples, known) : counterexamples;

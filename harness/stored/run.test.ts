@@ -28,7 +28,7 @@ it.each([
 ])('a run of registers with %j keeps its meaning as a %s', (declared, model) => {
   const checker = { checker: 'linearizable', model: 'cas-register' };
   const run = migrated({ plan: { model: 'cas-register', checker, ...declared } });
-  expect(run).toMatchObject({ plan: { model, checker: { model } } });
+  expect(run).toMatchObject({ plan: { checker: { model } } });
 });
 
 it.each([

@@ -46,7 +46,7 @@ function migratePlan(stored: Members): Members {
     'misspelledFields',
     'strictCas',
   );
-  return update(withFirstStart({ additions: [], goals: [], ...plan, ...casModelOf(stored) }), {
+  return update(withFirstStart({ additions: [], goals: [], ...plan, ...casCheckerOf(stored) }), {
     additions: migrateAdditions,
     turnedOff: migrateAdditions,
     checker: (checker) => ifObject(checker, (spec) => omit(spec, 'excuse', 'mayStayDown', 'onEveryNode')),
@@ -56,10 +56,11 @@ function migratePlan(stored: Members): Members {
 }
 
 /** Up to 0.10.0, `cas-register` ignored a cas that returned false, unless the adapter had `strictCas`. The built-in register reports what it found. */
-function casModelOf({ checker, model, strictCas, system }: Members): Members {
-  if (model !== 'cas-register' || strictCas === true || membersOf(system)['name'] === 'register') return {};
-  const weak = { model: 'weak-cas-register' };
-  return { ...weak, ...(checker !== undefined && { checker: { ...membersOf(checker), ...weak } }) };
+function casCheckerOf({ checker, model, strictCas, system }: Members): Members {
+  const { checker: kind = 'linearizable' } = membersOf(checker);
+  const isOfRegisters = kind === 'linearizable' && model === 'cas-register';
+  if (!isOfRegisters || strictCas === true || membersOf(system)['name'] === 'register') return {};
+  return { checker: { checker: kind, model: 'weak-cas-register' } };
 }
 
 /** The single key of `witness-key` was too little for what the checks of `write-once-keys` expect. */

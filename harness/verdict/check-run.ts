@@ -10,7 +10,7 @@ import { coverage } from '../../checkers/coverage/coverage.ts';
 import { liveness } from '../../checkers/faults/liveness.ts';
 import { unrecoveredNodesResult } from '../../checkers/faults/unrecovered-nodes.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { withIgnoredStatusFirst } from '../../checkers/ignored-statuses.ts';
+import { checkDespiteIgnoredStatuses } from '../../checkers/ignored-statuses.ts';
 import { type ItemEvidence, noEvidence, oneRun } from '../../checkers/item-evidence.ts';
 import type { RaftFindings } from '../../checkers/raft/check-raft.ts';
 import { stats } from '../../checkers/stats.ts';
@@ -97,11 +97,6 @@ export function checkGoals(system: System, nodes: readonly string[]): readonly G
   return names.map((name) => ({ kind: 'check', name }));
 }
 
-/** Whether the verdict begins with a cause that needs no broken rule of Raft. */
-function hasPlainCause(result: CheckResult, run: JudgedRun): boolean {
-  return result.counterexamples?.[0]?.ignoredStatus !== undefined || withKillsFirst(result, run) !== result;
-}
-
 /** What the table of excuses looks at. A running test passes what it has recorded so far. */
 export function judgedRun(
   plan: JudgedPlan,
@@ -119,18 +114,14 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const recovery = withRecordedRecovery(judgeRecovery(run), recorded);
   // Only a property waits for background work. Any other checker sees a node answer with data missing, which nothing excuses.
   const deadlineExcuse = checker.name === actions ? recovery.deadline : undefined;
-  const check = async (each: Checker) =>
-    withMissingData(
-      each.name,
-      await checkSafely(each, history, budget, { isPartial, deadlineExcuse }),
-      history,
-    );
+  const check = async (each: Checker, ops = history) =>
+    withMissingData(each.name, await checkSafely(each, ops, budget, { isPartial, deadlineExcuse }), ops);
   const { checked, served } = successfulOperations(history);
   const judgements: Judgement[] = [];
   const judge = async (each: Checker) =>
     judgeWorkload(
       partName(each),
-      withIgnoredStatusFirst(withKillsFirst(await check(each), run), history),
+      withKillsFirst(await checkDespiteIgnoredStatuses(history, (ops) => check(each, ops)), run),
       recovery,
       checked,
     );
@@ -156,7 +147,9 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   if (idleReads.judgement) judgements.push(idleReads.judgement);
   if (statusLines || memberComparisons(history).count > 0)
     judgements.push(selfCounted(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
-  const unexplained = workloadResult && !hasPlainCause(workloadResult, run) ? workloadResult : undefined;
+  // A store that keeps nothing on disk needs no broken rule of Raft to lose data.
+  const unexplained =
+    workloadResult && withKillsFirst(workloadResult, run) === workloadResult ? workloadResult : undefined;
   const raft = judgeRaft(checks.raftFindings, run, unexplained);
   if (raft.judgement) judgements.push(raft.judgement);
   if (assertions)

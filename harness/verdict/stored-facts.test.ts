@@ -93,7 +93,7 @@ it('opens a run with deletes and large values', async () => {
 
 it('knows the HTTP statuses and the added warm-up of a run', async () => {
   const { reason } = await verdictOf(join(import.meta.dirname, 'testdata/ignored-status-run'));
-  expect(reason).toMatch(/^the adapter may have ignored an error: .* HTTP 503; lost write on key k1:/);
+  expect(reason).toMatch(/the adapter may have ignored an error: .* HTTP 503; make it throw/);
 });
 
 it.each([

@@ -45,10 +45,14 @@ const write = (value: number) => done(0, 'write', value);
 const violations = {
   'stale-read': [...write(1), ...staleRead(2)],
   'reads-backwards': [...write(3), invoke(2, 'write', 4), ...read(4), ...read(3)],
-  'lost-write': [...write(5), ...write(6), ...read(5), ...read(5)],
+  'lost-write': [...write(5), ...write(6), ...read(5), ...read(5), ...done(0, 'cas', [5, 9])],
   'never-written': read(99),
   'failed-took-effect': [...write(7), invoke(0, 'write', 8), fail(0, 'write'), ...read(8)],
 };
+
+it('a known stale read explains a write that is only missing', async () => {
+  expect(await behind(['stale-read'], [...write(5), ...write(6), ...read(5), ...read(5)])).toBe('nothing');
+});
 
 it.each<[string, keyof typeof violations, boolean]>([
   ['stale-read', 'reads-backwards', true],

@@ -3,10 +3,11 @@
 
 import { setImmediate } from 'node:timers/promises';
 import type { Budget } from '../../checker.ts';
+import { areKnown } from '../../consistency/missing-data.ts';
 import type { Counterexample } from '../../counterexample.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
-import { isExplained, staleDataShapes } from '../../known-violations.ts';
+import { staleDataShapes } from '../../known-violations.ts';
 import { checkSubhistory } from '../check-subhistory.ts';
 import type { Verdict } from '../key-queue.ts';
 import { shrink } from '../shrink/shrink.ts';
@@ -46,7 +47,7 @@ function searchKey<State>(
     const shrunk = shrink(rest, decision, budget);
     const found = explain({ history, model, key, all, size, shrunk });
     const reads = shrunk.operations.filter(isRead);
-    if (!isExplained(found, reads.length > 0 ? known : withoutStaleKinds(known, found))) return found;
+    if (!areKnown(history, [found], reads.length > 0 ? known : withoutStaleKinds(known, found))) return found;
     // An acknowledged write is forgotten last, since a later read may show that it is lost.
     const forgotten =
       reads.some(({ id }) => id === shrunk.culprit.id) || reads.length === 0 ? [shrunk.culprit] : reads;

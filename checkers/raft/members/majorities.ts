@@ -39,7 +39,7 @@ export class Majorities {
   /** A request may have promoted them, so they may have begun as learners. */
   readonly #promotable: ReadonlySet<string>;
   /** The store has configuration entries, or is asked to change its members. */
-  readonly #hasMembership: boolean;
+  readonly hasMembership: boolean;
   /** How many nodes campaign before the first change, if any other may be a learner that grants votes. */
   readonly #sureVoterCount: number | undefined;
   /** The changes that are still to come, last first. */
@@ -61,9 +61,9 @@ export class Majorities {
     this.doubtsOnlyUnreadEntries = requested.length === 0 && unasked.length > 0 && unasked.every(isUnread);
     this.#promotable = promotableNodes(dialect, requested);
     this.#everVoting = new Set(voters.keys());
-    this.#hasMembership = dialect.hasConfigurations || requested.length > 0;
+    this.hasMembership = dialect.hasConfigurations || requested.length > 0;
     this.#sureVoterCount =
-      hasLearners || this.#hasMembership ? countEarlyCandidates(dialect, requested) : undefined;
+      hasLearners || this.hasMembership ? countEarlyCandidates(dialect, requested) : undefined;
     this.#changesItself = unasked.some(({ time = 0 }) => time >= 0);
     this.#logged = (this.#changesItself ? loggedChanges : unasked).toReversed();
     this.#requested = requested.toReversed();
@@ -203,11 +203,6 @@ export class Majorities {
   /** Whether so many nodes would be a majority after the removal of one voter. */
   isEnoughAfterRemoval(count: number, { term }: Mandate): boolean {
     return count >= minSelfMadeSize && 2 * count === this.#voters.confirmedIn(term).length;
-  }
-
-  /** The same, in a store that shows that it can remove one. */
-  mayHoldBackRemoval(count: number, mandate: Mandate): boolean {
-    return this.#hasMembership && this.isEnoughAfterRemoval(count, mandate);
   }
 
   /** Before any change, whether so many nodes would be a majority if those that never campaign were learners. */

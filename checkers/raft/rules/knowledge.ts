@@ -233,15 +233,22 @@ export class Knowledge {
 
   /** For a decision by `count` nodes that is short of a majority. Returns the breach, unless learners or an unsent removal may explain it. */
   proveMinority(found: Finding, reign: Reign, count: number): Finding | undefined {
-    const { rule, fact } = found;
+    const { rule, fact, index } = found;
     if (this.#majorities.isEnoughAmongLearners(count)) this.#suspectLearners(rule, fact);
-    else if (rule === 'commit-without-majority' && this.#majorities.mayHoldBackRemoval(count, reign))
+    else if (index !== undefined && this.#mayHoldBackRemoval(reign, index, count))
       this.suspect(
         rule,
         `${fact}, and that is correct only if it had removed a voter with an entry that it never sent; test an odd number of fixed members, and pass --allow ${rule} where members change`,
       );
     else return found;
     return undefined;
+  }
+
+  /** A store without a sign of membership changes is in doubt only until its leader has nothing left to send. */
+  #mayHoldBackRemoval(reign: Reign, index: number, copies: number): boolean {
+    const mayHaveEntry =
+      this.#majorities.hasMembership || this.dialect.backlogs.mayHideChange(reign.term, index);
+    return mayHaveEntry && this.#majorities.isEnoughAfterRemoval(copies, reign);
   }
 
   #suspectLearners(rule: RaftRuleName, fact: string): void {

@@ -56,14 +56,14 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     expect((await inProcess('check faultline-runs/latest')).stdout).toMatch(/^INVALID: two-votes/);
   });
 
-  it('only gets a warning if it does not declare raft', async () => {
+  it('is unknown if it does not declare raft', async () => {
     await writeFile(
       join(place.path, 'own.mjs'),
       "import store from './store.mjs';\nexport default { ...store, raft: undefined };",
     );
     const { exitCode, stdout } = await simulate('vote-not-saved', `--system ./own.mjs ${rivalCandidates}`);
     expect(stdout).toMatch(/restarted, and then voted for.*`raft: true`/s);
-    expect(exitCode).toBe(exitCodes.valid);
+    expect(exitCode).toBe(exitCodes.unknown);
   });
 
   it('is valid in storms, whose strikes repeat the run as a list of ordinary calls', async () => {

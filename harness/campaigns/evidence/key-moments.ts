@@ -1,6 +1,7 @@
 // Chooses the calls that explain a violation best, and says what is remarkable about each. Every sentence states only what the
 // journal shows. A correct system may do the same, and no rerun tests it, so whatever suggests a cause is marked as a guess.
 
+import { asSuspectedLoss } from '../../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
 import {
   type Activity,
@@ -36,13 +37,12 @@ const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards',
 
 /** `others` are searched, in their order, only if the counterexample's own operations show nothing remarkable. */
 export function keyMoments(
-  { shape, culprit, ignoredStatus }: Counterexample,
+  violation: Counterexample,
   shown: readonly FollowedOperation[],
   others: Iterable<FollowedOperation>,
   scene: Scene,
 ): readonly KeyMoment[] {
-  // The node may have refused what the history calls acknowledged.
-  if (ignoredStatus !== undefined) return [];
+  const { shape, culprit } = asSuspectedLoss(violation);
   const answered = shown.find(({ operation }) => operation.id === culprit);
   const writes = shown.filter(({ operation }) => !operation.isRead).reverse();
   const acknowledged = writes.find((each) => each !== answered && each.operation.outcome === 'ok');

@@ -51,8 +51,6 @@ const findingShape = v.object({
   signature: v.string(),
   /** Such as `stale-read` or `crashes`. */
   kind: optional(v.string()),
-  /** The `httpStatus` of its violation, if it had one in every trial. */
-  httpStatus: optional(v.number()),
   trials: v.number(),
   /** The faults that took effect in every one of its trials. */
   commonFaults: optional(v.array(v.string())),

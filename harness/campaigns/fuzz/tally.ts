@@ -229,8 +229,6 @@ export class Tally {
       ...(settings.length > 0 && { settings }),
       ...defined({
         kind,
-        httpStatus:
-          before === undefined || before.httpStatus !== undefined ? violation.httpStatus : undefined,
         accepted,
         expired: before?.expired ?? expired,
         ...rerunOf(before, line),

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
+import { withMissingData } from '../../../checkers/consistency/missing-data.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { linearizable } from '../../../checkers/linearizability/linearizable.ts';
 import { LocalReadStore } from '../../../checkers/linearizability/testing/local-reads.fixture.ts';
@@ -25,7 +26,7 @@ async function gate(history: History, accepted: readonly string[]): Promise<Outc
   const entries = accepted.map((signature) => ({ signature, reason: 'known', until: day }));
   const options = { known: acceptedNames(entries, day), threads: 0 };
   const checker = linearizable({ ...options, model: casRegister() });
-  const result = await checker.check(history, budget({}));
+  const result = withMissingData(checker.name, await checker.check(history, budget({})), history);
   const violations = violationsOf(result);
   expect(result.checklist).toBeUndefined();
   return { ...acceptanceOf({ violations }, entries, day), signatures: violations.map(signatureOf) };
@@ -56,7 +57,7 @@ const otherBugs: Readonly<Record<string, Scenario>> = {
   },
 };
 
-/** A follower misses the change, all nodes show it, and then all have lost it. */
+/** A follower misses the change, all nodes show it, and then all have lost it, also after another write. */
 function lose(store: LocalReadStore, key: string, kept: 'write' | 'delete', lost: 'write' | 'delete'): void {
   store.change(key, kept);
   store.readEverywhere(key);
@@ -65,7 +66,19 @@ function lose(store: LocalReadStore, key: string, kept: 'write' | 'delete', lost
   store.readEverywhere(key);
   store.loseLastChange(key);
   store.readEverywhere(key);
+  store.change('later', 'write');
+  store.readEverywhere(key);
 }
+
+it.each([
+  ['stale-read', true],
+  ['lost-write', true],
+  ['never-written', false],
+])('an entry for %s accepts a write that is only missing: %s', (signature, isAccepted) => {
+  const violations = [{ shape: 'stale-read', suspectedLoss: 'lost-write', sentence: 'missing write' }];
+  const entries = [{ signature, reason: 'known', until: day }];
+  expect(acceptanceOf({ violations }, entries, day).isAccepted).toBe(isAccepted);
+});
 
 describe.each(['run', 'file'])('in a %s', (source) => {
   function historyOf(

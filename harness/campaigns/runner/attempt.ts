@@ -30,8 +30,8 @@ export const violationShape = v.object({
   event: optional(
     v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: optional(v.string()) }),
   ),
-  /** An HTTP error after which one of its operations returned normally, so the adapter may be at fault. */
-  httpStatus: optional(v.number()),
+  /** For data that is only missing: the shape of its loss. */
+  suspectedLoss: optional(v.string()),
   sentence: v.string(),
 });
 
@@ -74,14 +74,13 @@ export const attemptShape = v.object({
 export type RunOutcome = Readonly<v.InferOutput<typeof outcomeShape>>;
 export type Attempt = Readonly<v.InferOutput<typeof attemptShape>>;
 export type Violation = Readonly<v.InferOutput<typeof violationShape>>;
-export type ViolationName = Pick<Violation, 'shape' | 'signature'>;
+export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'suspectedLoss'>;
 
 interface CheckedPart {
   readonly validity?: Validity;
   readonly summary?: string;
   readonly violations?: readonly NamedViolation[];
   readonly counterexamples?: readonly (Violation & {
-    readonly ignoredStatus?: { readonly status: number };
     readonly evidence?: {
       readonly kind?: string;
       readonly anomaly?: string;
@@ -167,11 +166,10 @@ export function violationsOf(
   name = 'other',
 ): readonly Violation[] {
   const found = [
-    ...counterexamples.map(({ key, shape, sentence, evidence, ignoredStatus }) => {
+    ...counterexamples.map(({ key, shape, sentence, evidence, suspectedLoss }) => {
       const { shape: kind, signature } = counterexampleName({ shape, evidence });
       const event = evidence?.watch && wrongEvent(evidence.watch);
-      const httpStatus = ignoredStatus?.status;
-      return { ...defined({ key, shape: kind, signature, event, httpStatus }), sentence };
+      return { ...defined({ key, shape: kind, signature, event, suspectedLoss }), sentence };
     }),
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),
   ];

@@ -99,8 +99,15 @@ export function acceptanceNote({ until, reason }: ExpectedViolation): string {
   return `accepted until ${until}: ${reason}`;
 }
 
-/** Compares only the kind and the signature. */
-export function accepts({ kind, signature }: ExpectedViolation, violation: ViolationName): boolean {
+/** Compares only the kind and the signature. An entry for a loss also accepts data that is only missing. */
+export function accepts(entry: ExpectedViolation, violation: ViolationName): boolean {
+  const { suspectedLoss } = violation;
+  return (
+    namesKind(entry, violation) || (suspectedLoss !== undefined && namesKind(entry, { shape: suspectedLoss }))
+  );
+}
+
+function namesKind({ kind, signature }: ExpectedViolation, violation: ViolationName): boolean {
   const { shape = 'other' } = violation;
   if (signature !== undefined && !hasSignature(violation, signature)) return false;
   if (kind === undefined) return signature !== undefined || oldValues.includes(shape);

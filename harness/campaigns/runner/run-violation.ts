@@ -63,7 +63,14 @@ export function occurredAt({ history }: TestRun, { counterexample, atMs }: RunVi
 /** Whether it is the same kind of violation. A missed write that may be lost can turn out to be lost. */
 export function isSameKind(wanted: Partial<RunViolation>, found: Partial<RunViolation>): boolean {
   const mayBeLost = wanted.counterexample?.mayBeLost === true;
-  return signatureOf(found) === signatureOf(wanted) || (mayBeLost && signatureOf(found) === 'lost-write');
+  const isShared = kindsOf(wanted).some((kind) => kindsOf(found).includes(kind));
+  return isShared || (mayBeLost && signatureOf(found) === 'lost-write');
+}
+
+/** Missing data is a stale read or a loss. */
+function kindsOf(violation: Partial<RunViolation>): readonly (string | undefined)[] {
+  const suspected = violation.counterexample?.suspectedLoss;
+  return suspected === undefined ? [signatureOf(violation)] : [signatureOf(violation), suspected];
 }
 
 /** Equal for the same violation in a rerun, whose times and operation numbers may differ. */

@@ -1,7 +1,7 @@
 // Scripts that replace the workload of a run with the few operations of its violation.
 
 import { isWrite } from '../../../checkers/consistency/lasting-loss.ts';
-import { isOnlyMissing } from '../../../checkers/consistency/missing-data.ts';
+import { asSuspectedLoss } from '../../../checkers/consistency/missing-data.ts';
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
@@ -91,12 +91,12 @@ function withWitness(
   };
   const atMs = endOf(proof) + witnessDelayMs;
   const newer = found.operations.findLast(({ id }) => id !== found.culprit);
-  if (found.shape === 'stale-read' && newer !== undefined) {
+  if (asSuspectedLoss(found).shape === 'stale-read' && newer !== undefined) {
     const { thread } = operationAt(run, newer.id);
     return [...proof, ...writeThen({ ...operationAt(run, found.culprit), thread, atMs })];
   }
   const last = run.history.operation(ids.at(-1) ?? found.culprit);
-  if (!isLoss(found) || isOnlyMissing(found) || last === undefined || isWrite(last)) return proof;
+  if (!isLoss(found) || last === undefined || isWrite(last)) return proof;
   const read = operationAt(run, last.id);
   // A final read needs no earlier miss.
   return last.id > finalIndexOf(run.history)
@@ -125,7 +125,7 @@ export function acceptsAnyCalls({ checker: spec }: PlanSummary): boolean {
 
 /** The counterexample, and the operations that tell its kind, without those that only repeat an observation. */
 function provingIds(history: History, found: Counterexample, onKey: readonly Operation[]): readonly number[] {
-  const { operations, among = [], shape } = found;
+  const { operations, among = [], shape } = asSuspectedLoss(found);
   const finalIndex = finalIndexOf(history);
   const observationOf = (id: number): string => {
     const { f, value, node } = history.op(id);

@@ -1,7 +1,6 @@
 // Describes how to reproduce a violation in one sentence, without jargon: "cut n1 from n2 and n3 while n1 leads, write 2 at
 // n2, read 1 at n1: a stale read".
 
-import { isOnlyMissing } from '../../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
 import { faultSpans, phases } from '../../../checkers/faults/fault-spans.ts';
 import { cameBack, missesDelete } from '../../../checkers/linearizability/explain/deleted-key.ts';
@@ -116,7 +115,7 @@ const nouns: Partial<Record<ViolationShape, string>> = {
 function violationNoun(violation: Counterexample): string {
   const { shape, title, evidence, mayBeLost } = violation;
   if (missesDelete(violation)) return cameBack;
-  if (shape === 'lost-write' && isOnlyMissing(violation)) return 'an acknowledged write is missing';
+  if (violation.suspectedLoss === 'lost-write') return 'an acknowledged write is missing';
   if (shape === 'cycle' && evidence?.kind === 'cycle')
     return `the transactions contradict each other (${safeLine(evidence.anomaly)})`;
   if (shape === 'stale-read' && mayBeLost === true) return 'a stale read or a lost write';

@@ -1,6 +1,7 @@
 // Guesses the possible causes of a counterexample from its shape and from the state of its nodes. Every report marks them as guesses.
 
 import { isGoneAfterWrite } from '../../../checkers/consistency/lasting-loss.ts';
+import { asSuspectedLoss } from '../../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../../checkers/faults/node-faults.ts';
@@ -23,12 +24,8 @@ import { unconnectedNodes } from './unconnected-nodes.ts';
 import { certainAt } from './wrong-answers.ts';
 
 /** One sentence for each cause, the most likely first. */
-export function hypotheses(run: TestRun, counterexample: Counterexample, states: NodeStates): string[] {
-  const { ignoredStatus } = counterexample;
-  if (ignoredStatus !== undefined)
-    return [
-      `The adapter may not check the HTTP status: ${operationRef(ignoredStatus.operation)} received ${ignoredStatus.status}, and did not throw.`,
-    ];
+export function hypotheses(run: TestRun, violation: Counterexample, states: NodeStates): string[] {
+  const counterexample = asSuspectedLoss(violation);
   const unconnected = unconnectedNodes(run);
   if (unconnected.length > 0) return unconnected;
   const explanation = run.watched?.explanation ?? run.watched?.minimized?.explanation;

@@ -1,6 +1,7 @@
 // The moment of a violation at which reports show the faults, the cluster and the logs.
 
 import { isWrite } from '../../../checkers/consistency/lasting-loss.ts';
+import { asSuspectedLoss } from '../../../checkers/consistency/missing-data.ts';
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
@@ -34,7 +35,7 @@ export function incidentOf(history: History, violation: Counterexample): Inciden
 function lostWrite(violation: Counterexample): Operation | undefined {
   const { operations, culprit, evidence, lost } = violation;
   if (lost !== undefined) return operations.find(({ id }) => id === lost);
-  if (!isLoss(violation)) return undefined;
+  if (!isLoss(asSuspectedLoss(violation))) return undefined;
   const writes = operations.filter(
     (each) => isWrite(each) && (each.call.value !== undefined || missesDelete(violation)),
   );

@@ -118,7 +118,7 @@ describe('acknowledged data', () => {
     ['lost', 'it is still gone after another write', [miss, other, miss]],
     ['lost', 'a cas replaces the old value', [miss, 'n1 cas x [1,3]']],
     ['lost', 'a final read follows a write to the healed cluster', [...restart, other, 'final', miss]],
-  ])('is %s if %s, under the same signature', async (word, _, steps) => {
+  ])('is %s if %s, and its shape says the same', async (word, _, steps) => {
     const run = await scriptedRun([...writes, 'n1 read x 2', ...steps]);
     const { result } = run;
     const [found] = result.counterexamples ?? [];
@@ -129,7 +129,7 @@ describe('acknowledged data', () => {
     for (const stored of ['lost', 'missing'])
       expect(isAbout(cause.replace(word, stored), run, found)).toBe(true);
     expect(result.consistency?.summary).toContain(`Acknowledged data was ${word}.`);
-    expect(found.shape).toBe('lost-write');
+    expect(found.shape).toBe(word === 'lost' ? 'lost-write' : 'stale-read');
   });
 
   it('is lost if a set has a later element instead', async () => {

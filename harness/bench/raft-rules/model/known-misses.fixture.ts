@@ -1,12 +1,7 @@
 // The seeds for which the checker lacks one of the properties.
 
 import type { RaftRuleName } from '../../../../checkers/raft/rule-names.ts';
-import {
-  acceptsChangingMembers,
-  findsBugInEverySpelling,
-  keepsDoubtLocal,
-  type Property,
-} from './properties.ts';
+import { findsBugInEverySpelling, keepsDoubtLocal, type Property } from './properties.ts';
 
 interface KnownMiss {
   readonly seed: number;
@@ -28,22 +23,6 @@ const roundsMayBeHidden =
   'With the unreadable messages, neither the shapes nor the elections rule out unmarked pre-votes.';
 
 export const knownMisses: readonly KnownMiss[] = [
-  {
-    seed: 2502,
-    property: acceptsChangingMembers,
-    problem: 'false breach',
-    rule: 'commit-without-majority',
-    reason:
-      'The leader of four nodes acts on a removal that it never sends, and the run has no other configuration entry. A store with fixed members and the bug would send the same messages.',
-  },
-  {
-    seed: 4812,
-    property: acceptsChangingMembers,
-    problem: 'false breach',
-    rule: 'entries-forgotten',
-    reason:
-      'A refusal without an ID waits inside n3 while more than ten of its later replies leave, and is then paired with a later append.',
-  },
   {
     seed: 2547,
     property: keepsDoubtLocal,
@@ -202,13 +181,6 @@ export const knownMisses: readonly KnownMiss[] = [
     problem: "hidden by other nodes' messages",
     rule: 'unmatched-append',
     reason: entryMayBeCommitted,
-  },
-  {
-    seed: 3608,
-    property: keepsDoubtLocal,
-    problem: "hidden by other nodes' messages",
-    rule: 'term-decreased',
-    reason: roundsMayBeHidden,
   },
   {
     seed: 5736,

@@ -108,6 +108,10 @@ describe('the checker', { timeout }, () => {
     },
   );
 
+  it.each([2502, 4812])('convicts no unsent removal and no late refusal, seed %i', (seed) => {
+    expect(acceptsChangingMembers(seed)).toBe('holds');
+  });
+
   it.each([9535, 16_093])('counts no grant for an unread request in much later terms, seed %i', (seed) => {
     expect(keepsDoubtLocal(seed)).toBe('holds');
   });

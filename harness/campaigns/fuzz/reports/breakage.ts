@@ -1,6 +1,5 @@
 // What a violation means for the users of a system, for a headline: "log-store loses writes after a power loss".
 
-import { isOnlyMissing } from '../../../../checkers/consistency/missing-data.ts';
 import { cameBack } from '../../../../checkers/linearizability/explain/deleted-key.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
@@ -72,13 +71,13 @@ const faultEvents = new Map([
 
 export function breakagesIn(campaign: Campaign): readonly Breakage[] {
   return groupFindings(newFindings(campaign)).map(([finding]) => {
-    const { signature, httpStatus, first, shortest, commonFaults: all = [] } = finding;
+    const { signature, first, shortest, commonFaults: all = [] } = finding;
     const commonFaults = all.some((name) => isTimedFault(name, campaign.plan)) ? [] : all;
     // A trial ends at its violation, so the faults that took effect in it came first.
     const event = commonFaults.length === 1 ? faultEvents.get(commonFaults[0] ?? '') : undefined;
     return {
       system: campaign.plan.system,
-      what: symptomOf(signature, [first, shortest], httpStatus),
+      what: symptomOf(signature, [first, shortest]),
       circumstances: `${event === undefined ? faultsClause('fuzzing', commonFaults) : ` after ${event}`}${mutantClause(campaign.plan.mutant)}`,
     };
   });
@@ -99,17 +98,15 @@ export function systemText(name: string): string {
   return name === 'register' ? 'the built-in register' : shortened(name, 80);
 }
 
-/** `examples` are violations with this signature. `httpStatus` is an error that the adapter passed for an answer. */
+/** `examples` are violations with this signature. */
 export function symptomOf(
   signature: string,
-  examples: readonly { readonly sentence: string }[],
-  httpStatus?: number,
+  examples: readonly { readonly sentence: string; readonly suspectedLoss?: string }[],
 ): string {
-  if (httpStatus !== undefined)
-    return `has an adapter that ignores HTTP ${httpStatus}, or it ${symptomOf(signature, examples)}`;
   if (examples.length > 0 && examples.every(({ sentence }) => sentence.includes(cameBack)))
     return 'brings back deleted keys';
-  if (examples.length > 0 && examples.every(isOnlyMissing)) return 'is missing writes';
+  if (examples.length > 0 && examples.every(({ suspectedLoss }) => suspectedLoss !== undefined))
+    return 'is missing writes';
   const [pattern = '', text = ''] = symptoms.find(([each]) => each.test(signature)) ?? [];
   return shortened(signature, 120).replace(pattern, text);
 }

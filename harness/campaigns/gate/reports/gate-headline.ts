@@ -92,7 +92,7 @@ function breakagesOf({ tests, campaign }: GateVerdict): readonly Breakage[] {
       const examples = violations.filter((each) => signatureOf(each) === signature);
       return {
         system: testCase.system,
-        what: symptomOf(signature, examples, violations[0]?.httpStatus),
+        what: symptomOf(signature, examples),
         circumstances: faultsClause('a test', testCase.faults) + mutantClause(mutantOf(testCase)),
       };
     });

@@ -131,25 +131,12 @@ describe('the guarantees of a gate', () => {
 });
 
 describe('the headline of a gate', () => {
-  it('does not blame the store if its adapter ignored an HTTP error in every trial', () => {
-    const violations = [{ signature: 'lost-write', sentence: 's', httpStatus: 503 }];
-    const ignored = invalidTrial(1, 'lost-write', { violations });
-    const headline = (...trials: ReturnType<typeof validTrial>[]) =>
-      gateHeadline(concluded(gateOf([passed], { campaign: campaignOf(trials) })));
-    expect(headline(ignored)).toContain('has an adapter that ignores HTTP 503, or it loses writes');
-    expect(headline(ignored, invalidTrial(2, 'lost-write'))).toContain('my-store loses writes');
-    expect(headline(invalidTrial(2, 'lost-write'), ignored)).toContain('my-store loses writes');
-  });
-
   it('does not call writes lost that were only missing', () => {
-    const missing = { shape: 'lost-write', signature: 'lost-write', sentence: 'missing write on key k1' };
-    const lasting = { ...missing, sentence: 'lost write on key k2' };
-    const ofTest = (...violations: (typeof missing)[]) =>
-      gateHeadline(concluded(gateOf([[test('b'), attempt('violation', { checklist: lost, violations })]])));
-    expect(ofTest(missing)).toContain('my-store is missing writes');
-    expect(ofTest(missing, lasting)).toContain('my-store loses writes');
-    const trials = campaignOf([invalidTrial(1, 'lost-write', { violations: [missing] })]);
-    expect(gateHeadline(concluded(gateOf([passed], { campaign: trials })))).toContain('is missing writes');
+    const violations = [
+      { shape: 'stale-read', suspectedLoss: 'lost-write', sentence: 'missing write on key k1' },
+    ];
+    const gate = gateOf([[test('b'), attempt('violation', { checklist: lost, violations })]]);
+    expect(gateHeadline(concluded(gate))).toContain('my-store is missing writes');
   });
 
   it('names the system, the commit and what broke', () => {
