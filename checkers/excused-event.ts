@@ -2,10 +2,10 @@
 
 import { plural } from './plural.ts';
 
-/** From the most telling to the least. `bug`: a programming error or a failed assertion. `dead-thread`: any other that ended a thread. */
-export const exceptionKinds = ['bug', 'dead-thread', 'error', 'outage'] as const;
+/** From the most telling to the least. `bug`: a programming error. `dead-thread`: any other that ended a thread. */
+export const exceptionKinds = ['assertion', 'bug', 'dead-thread', 'error', 'outage'] as const;
 
-/** An exception that a node logged after a fault, and not before the first one. */
+/** A failed assertion that a node logged, or another exception that it logged after a fault, and not before the first one. */
 export interface LoggedException {
   readonly node: string;
   readonly message: string;

@@ -248,10 +248,11 @@ describe('keys that are written once', () => {
     expect(result.counterexamples).toMatchObject([{ key: 'k1025403', shape: 'lost-write' }]);
   });
 
-  it('are not read for ever if no node serves at the end', () => {
+  it('are each tried, but not for ever, if no node serves at the end', () => {
     const correct = store();
     const { keys } = callsOn((op, turn) => (op.time > 1e9 ? refusal : correct(op, turn)));
-    expect(keys('read', 'invoke')).toHaveLength(24);
+    expect(new Set(keys('read', 'invoke'))).toEqual(new Set(keys('write', 'ok')));
+    expect(keys('read', 'invoke').length).toBeLessThanOrEqual(24 + keys('write', 'ok').length);
   });
 
   it('get small values if those are asked for', () => {

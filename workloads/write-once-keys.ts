@@ -5,6 +5,7 @@ import type { Call, Op } from '../checkers/history/operation.ts';
 import { isWriteOnceKey, writeOnceKey } from '../checkers/objects/register/write-once-keys.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
 import {
+  type Context,
   exhausted,
   type OpGenerator,
   pending,
@@ -119,7 +120,8 @@ function reading(state: Reading): OpGenerator {
   const self: OpGenerator = {
     next(context) {
       const [key, ...later] = missing.length === 0 && missingLeft > 0 ? unread : [];
-      const thread = context.free.find((each) => (failures.get(each) ?? 0) < maxFailures);
+      const readers = readersOf(context, failures);
+      const thread = context.free.find((each) => readers.length === 0 || readers.includes(each));
       if (key !== undefined && thread !== undefined) {
         const rest = reading({ ...state, unread: later, open: open + 1 });
         return { kind: 'op', op: { time: context.time, thread, call: readOf(key) }, rest, kept: self };
@@ -135,7 +137,7 @@ function reading(state: Reading): OpGenerator {
       const isOk = type === 'ok';
       return reading({
         ...state,
-        unread: isOk ? unread : [...unread, key],
+        unread: isOk || readersOf(context, failures).length === 0 ? unread : [...unread, key],
         open: open - 1,
         failures: new Map(failures).set(thread, isOk ? 0 : (failures.get(thread) ?? 0) + 1),
         missing: isOk && value === null && !state.mayLag ? [...missing, key] : missing,
@@ -143,6 +145,11 @@ function reading(state: Reading): OpGenerator {
     },
   };
   return self;
+}
+
+/** If no client is left, all of them try each remaining key once. The end of the run repeats the reads that fail. */
+function readersOf({ threads }: Context, failures: Reading['failures']): readonly Thread[] {
+  return threads.filter((thread) => (failures.get(thread) ?? 0) < maxFailures);
 }
 
 function readOf(key: string): Call {

@@ -83,7 +83,7 @@ export function decideAtEnd(step: Step, calls: readonly Op[], finals: readonly F
     ...decision,
     item: violated(
       item,
-      `${item.detail}, although it had ${step.kind === 'action' ? 'passed' : 'held'} before the quiet time`,
+      `${item.detail}, although it had ${step.kind === 'action' ? 'passed' : 'held'} before the quiet time; if records expire by design, use a --quiet-time that they outlast`,
     ),
   };
 }

@@ -12,19 +12,19 @@ import {
   type FinalPhase,
   finalPhases,
 } from './decide-step.ts';
-import { type ActionsChecker, hasPassed, isRecheckMark, resultOf, type Step, stepText } from './steps.ts';
+import { type ActionsChecker, hasPassed, resultOf, type Step, stepText } from './steps.ts';
 
 /** A step that went wrong only at the end of a run. */
 export interface Doubt {
   readonly step: Step;
   /**
-   * `deadline`: it did not hold in time after the last heal. `relapse`: it was met before the quiet time. `lap`: it was met until the lap
-   * after that. `silence`: a node that serves actions never answered it.
+   * `deadline`: it did not hold in time after the last heal. `relapse`: it was met before the quiet time, and no longer completes.
+   * `silence`: a node that serves actions never answered it.
    */
-  readonly kind: 'deadline' | 'relapse' | 'lap' | 'silence';
+  readonly kind: 'deadline' | 'relapse' | 'silence';
   /** For a deadline. */
   readonly wait?: Wait;
-  /** Equal in two runs if the same assertion failed. */
+  /** Equal in two runs for the same doubt. */
   readonly signature: string;
   readonly sentence: string;
 }
@@ -58,12 +58,10 @@ export function doubtsOf(history: History, spec: ActionsChecker): readonly Doubt
         sentence: item.detail,
         wait: waitUntilTimeout(history, calls, finals[0] as FinalPhase),
       };
-    if (item.status === 'met' || status !== 'met') return [];
-    const location = failedCall && resultOf(failedCall).failure?.location;
-    const how = failedCall === undefined ? 'did not complete' : 'failed';
-    const signature = `${stepText(step)} ${how} after the quiet time${location === undefined ? '' : ` (${location})`}`;
-    const isInLap = step.kind !== 'eventually' && (failedCall?.index ?? 0) > lapStart(history);
-    return { step, kind: isInLap ? 'lap' : 'relapse', signature, sentence: item.detail };
+    // A failed assertion leaves no doubt.
+    if (item.status !== 'not-shown' || status !== 'met' || failedCall !== undefined) return [];
+    const signature = `${stepText(step)} did not complete after the quiet time`;
+    return { step, kind: 'relapse', signature, sentence: item.detail };
   });
 }
 
@@ -100,10 +98,4 @@ function waitOf(calls: readonly Op[], { index, endIndex, time }: FinalPhase): Wa
     unchangedNanos = Math.max(unchangedNanos, call.time - (firstSeenAt.get(answer) ?? 0));
   }
   return { totalMs: Math.round(totalNanos / 1e6), unchangedMs: Math.round(unchangedNanos / 1e6) };
-}
-
-/** The index at which actions began again after the quiet time. */
-function lapStart(history: History): number {
-  const recheck = [...history].find(isRecheckMark)?.index ?? Infinity;
-  return faultCalls(history).find(({ index }) => index > recheck)?.index ?? Infinity;
 }

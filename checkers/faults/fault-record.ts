@@ -70,7 +70,6 @@ const nodeMembers = {
   othersLeftAloneMs: number,
   downMs: number,
   /** The assertions that had failed so far; null if they could not be read. */
-  failedAssertions: json,
   /** The last places in which the fault had held threads. */
   heldIn: texts,
   /** The versions before and after an upgrade. */
@@ -175,8 +174,8 @@ const evidenceMembers = {
   keepsCrashing: flag,
   /** How many laps began after the timeout. */
   sampledLaps: number,
+  slowdowns: json,
   /** The kinds of calls that were still far slower at the timeout, with their medians in the warm-up and then. */
-  slowdowns: listOf(objectOf({ f: text, usualMs: number, ms: number })),
 } as const;
 
 /** What a call observed on one node. */

@@ -145,8 +145,9 @@ function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): 
     ...(store.leaderless && { leaderless: true }),
     ...(store.raft === true && { raft: true }),
     ...(store.raft === false && { isNotRaft: true }),
-    ...((store.availableWithMajority ?? store.raft) === true && { availableWithMajority: true }),
     ...(store.strictCas === false && { hasWeakCas: true }),
+    ...(store.raft === true && { availableWithMajority: true }),
+    ...(store.availableWithMajority !== undefined && { availableWithMajority: store.availableWithMajority }),
     ...(store.protoFiles && {
       protoFiles: store.protoFiles.map((file) => resolve(directory, file)),
     }),

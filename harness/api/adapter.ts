@@ -140,7 +140,7 @@ export interface Store<Connection = StoreNode> {
   raftMessage?(message: Readonly<Record<string, unknown>>, label: string): object | undefined;
   /**
    * Set if the store must acknowledge a write within the recovery timeout while a majority is up and connected, and the other
-   * nodes are down or cut off. Default: `true` with `raft: true`.
+   * nodes are down or cut off, or to `false` if it need not. Default: `true` with `raft: true`. Otherwise such an outage is unknown.
    */
   readonly availableWithMajority?: boolean;
   /** `false` lets `cas` return `false` although the value matches, as one that is built on versions may. Default: `true`. */

@@ -331,10 +331,10 @@ export interface Client {
   /** The total time that this client has waited for its processes to start, or for test programs. It does not count against a call's timeout. */
   readonly startupMs?: (() => number) | undefined;
   /**
-   * The node to which it last sent a call, if it may try several.
+   * The nodes to which it has sent its latest call, in order, if it may try several.
    * @internal
    */
-  readonly triedLast?: (() => string | undefined) | undefined;
+  readonly triedNodes?: (() => readonly string[] | undefined) | undefined;
   /**
    * Tells a client that may try several nodes how to know which of them to leave out.
    * @internal

@@ -16,7 +16,6 @@ import { controlOf } from '../verdict/checks/control-facts.ts';
 import { controlDirectory, wrongResultsOf } from '../verdict/checks/judge-control.ts';
 import { tooFewCalls, withoutControl, withoutFaults } from '../verdict/excuses/end-excuses.ts';
 import type { JudgedRun } from '../verdict/excuses/excuse.ts';
-import { slowLap } from '../verdict/excuses/listed-excuses.ts';
 import { shortfallOf, stalledWrite } from '../verdict/laps/compare-laps.ts';
 import { controlLapsFor } from '../verdict/laps/weigh-laps.ts';
 import type { Lap } from '../verdict/timeline.ts';
@@ -27,7 +26,7 @@ import type { TestPlan } from './state/test-plan.ts';
 export const unfinishedControl: Control = { failures: [], errorShares: {}, isPartial: true };
 
 export function needsControl(excused: readonly ExcusedEvent[] = []): boolean {
-  return excused.some(({ excuse }) => [withoutControl, tooFewCalls, slowLap].some(({ id }) => id === excuse));
+  return excused.some(({ excuse }) => [withoutControl, tooFewCalls].some(({ id }) => id === excuse));
 }
 
 /** Faults make a run longer, so the control gets the run's actual times. Its records and sessions are then at least as old. */

@@ -75,8 +75,8 @@ export interface RoleTraits extends api.RoleTraits {
   readonly stopsUnaided?: true;
   /** The absolute paths of the `.proto` files for their gRPC calls. */
   readonly protoFiles?: readonly string[];
-  /** A majority of these nodes serves without the others. */
-  readonly availableWithMajority?: true;
+  /** Whether a majority of these nodes serves without the others. Absent: the system does not say. */
+  readonly availableWithMajority?: boolean;
   /** Maps a message between nodes to the Raft paper's names. Undefined: it is read as it is. `channel` numbers its connection. */
   readonly raftMessage?: (message: Json, label: string, channel?: number) => Json | undefined;
 }

@@ -20,24 +20,16 @@ export type Assertion = {
   /** How often the condition was true and false. Both are 0 if the assertion was only declared. */
   readonly passes: number;
   readonly failures: number;
-  /** The first failure of an `always` or an `unreachable` that no disk fault excuses. */
+  /** The first failure of an `always` or an `unreachable`. */
   readonly example?: Failure;
-  /** Its first failure on a node during a disk fault. */
-  readonly afterDiskFault?: Failure;
 };
 
 type Failure = { readonly node: string; readonly details: string };
 
-/** Whether a disk fault excuses that this node failed the assertion with this message. */
-export type IsExcused = (node: string, message: string) => boolean;
-
 const maxDetailsLength = 300;
 
 /** `malformed` has a sentence for each node whose output was not fully understood. */
-export function collectAssertions(
-  outputs: ReadonlyMap<string, string>,
-  isExcused: IsExcused = () => false,
-): {
+export function collectAssertions(outputs: ReadonlyMap<string, string>): {
   readonly assertions: readonly Assertion[];
   readonly malformed: readonly string[];
 } {
@@ -48,8 +40,7 @@ export function collectAssertions(
     if (problem !== undefined) malformed.push(`${node} ${problem}`);
     for (const line of lines) {
       const id = `${kindOf(line)} ${line.id || line.message}`;
-      const member = isExcused(node, line.message) ? 'afterDiskFault' : 'example';
-      byId.set(id, withLine(byId.get(id), line, node, member));
+      byId.set(id, withLine(byId.get(id), line, node));
     }
   }
   return { assertions: [...byId.values()], malformed };
@@ -60,12 +51,7 @@ function kindOf({ assert_type: type, must_hit: mustHit, condition }: AssertionLi
   return (mustHit ?? condition) ? 'reachable' : 'unreachable';
 }
 
-function withLine(
-  before: Assertion | undefined,
-  line: AssertionLine,
-  node: string,
-  member: 'example' | 'afterDiskFault',
-): Assertion {
+function withLine(before: Assertion | undefined, line: AssertionLine, node: string): Assertion {
   const { message, hit, condition, location, details } = line;
   const kind = kindOf(line);
   const place = location?.file ? { location: `${location.file}:${location.begin_line ?? 0}` } : {};
@@ -74,9 +60,9 @@ function withLine(
   if (kind === 'reachable' || (kind !== 'unreachable' && condition))
     return { ...known, passes: known.passes + 1 };
   const failed = { ...known, failures: known.failures + 1 };
-  if (isCoverage(known) || known[member] !== undefined) return failed;
+  if (isCoverage(known) || known.example !== undefined) return failed;
   const text = JSON.stringify(details ?? {}).slice(0, maxDetailsLength);
-  return { ...failed, ...place, [member]: { node, details: text === '{}' ? '' : text } };
+  return { ...failed, ...place, example: { node, details: text === '{}' ? '' : text } };
 }
 
 /** Coverage assertions describe states that a test should reach. They are never violations. */
@@ -84,7 +70,7 @@ export function isCoverage({ kind }: Pick<Assertion, 'kind'>): boolean {
   return kind === 'sometimes' || kind === 'reachable';
 }
 
-export function failureSentence({ kind, message, location }: Assertion, { node, details }: Failure): string {
+function failureSentence({ kind, message, location }: Assertion, { node, details }: Failure): string {
   const what = kind === 'always' ? 'failed the assertion' : 'reached the unreachable assertion';
   const where = location === undefined ? '' : ` (${location})`;
   return `${node} ${what} "${message}"${where}${details && `: ${details}`}`;
@@ -137,9 +123,6 @@ function validResult(assertions: readonly Assertion[], allowedFailures: readonly
     allowedFailures.length === 0
       ? undefined
       : `failed but allowed: ${[...new Set(allowedFailures)].join(', ')}`;
-  const exception = assertions.some(({ afterDiskFault }) => afterDiskFault)
-    ? ', except during disk faults'
-    : '';
   // An `always` that was only declared shows nothing, and a `sometimes` cannot fail.
   const held = assertions.filter(
     ({ kind, passes, example }) =>
@@ -148,7 +131,7 @@ function validResult(assertions: readonly Assertion[], allowedFailures: readonly
   return {
     validity: 'valid',
     evidence: { count: held.length, unit: 'assertions' },
-    summary: `${caveat ?? `no assertion failed${exception}`}${coverage}`,
+    summary: `${caveat ?? 'no assertion failed'}${coverage}`,
     ...(caveat !== undefined && { caveat }),
     details: assertions,
   };

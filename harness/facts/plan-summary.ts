@@ -5,8 +5,6 @@ import type { PlannedAdditions } from './additions.ts';
 
 /** The run's plan, as written to run.json. */
 export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
-  /** The user did not choose the quiet time, and so has not claimed that the properties outlast it. */
-  readonly isQuietTimeDefault?: true;
   /** The functions whose success shows that the system has recovered. */
   readonly progressCalls?: readonly string[];
   /** The functions that the closing lap compares with the warm-up. */
@@ -29,6 +27,8 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   readonly recoveryTimeoutMs?: number;
   /** The nodes of the roles that declare `availableWithMajority`. */
   readonly nodesAvailableWithMajority?: readonly string[];
+  /** The nodes of the roles that declare `availableWithMajority: false`. */
+  readonly indispensableNodes?: readonly string[];
   /** Other tooling has started the cluster. */
   readonly isAttached?: true;
 }

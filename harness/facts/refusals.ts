@@ -7,6 +7,9 @@ import type { NodeName } from '../core/environment.ts';
 /** Many adapters list no definite errors, so a follower's "not the leader" is an ordinary error. */
 const refusalCodes: readonly unknown[] = ['refused', 'not-acknowledged', 'store-error'];
 
+/** The member of a timeout's `ext` with the nodes that had refused the call before its last node got it. */
+export const passedOnField = 'passedOnBy';
+
 /** The nodes that turned a call away. A client may have passed it on from its own node to others. */
 export function refusingNodes(invocation: Op, { node, error, ext }: Op): readonly NodeName[] {
   if (Array.isArray(ext?.['refusedBy'])) return ext['refusedBy'].map(String);

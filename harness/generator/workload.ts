@@ -19,7 +19,7 @@ export interface Workload extends api.Workload {
   readonly readOf?: (key: string) => Call;
   /** The reads that show what has become of a key, for a run that stops at a missed write. */
   readonly finalReadsOf?: (key: string) => OpGenerator;
-  /** Rounds of reads after the final phase, each at the rate of the test and for up to the final timeout. They get all earlier events. */
+  /** Rounds of reads after the final phase, each at the rate of the test, until none has succeeded for the final timeout. They get all earlier events. */
   readonly readBacks?: readonly {
     readonly reads: OpGenerator;
     /** How many nodes get each read. They count as one toward the rate. */

@@ -1,7 +1,6 @@
 // Turns a config into a plan. This is the only place that combines workload, system, environment and faults, so the
 // compiler can check that they fit. Errors are detected here, before any side effects.
 
-import { actions } from '../../checkers/actions/steps.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
 import { mutantNamed, mutants } from '../../cluster/built-in/mutants/catalogue.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
@@ -123,7 +122,6 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       model: modelText(workload, spec),
       ...(spec && { checker: spec }),
       ...(config.allow?.some(isRunKind) && { allow: config.allow.filter(isRunKind) }),
-      ...(spec?.checker === actions && config.quietTimeMs === undefined && { isQuietTimeDefault: true }),
       ...(config.strictExits && { strictExits: true }),
       ...claimsOf({ system, nodes, faults, keepsNoState: bin !== undefined }),
       // The built-in simulator checks Raft's invariants inside the nodes instead.
@@ -175,11 +173,17 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
 /** What the system claims about its nodes. */
 function claimsOf(
   test: Parameters<typeof stateLossesOf>[0],
-): Pick<PlanSummary, 'hasFixedPrimary' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority'> {
-  const available = rolesOf(test.system, test.nodes).flatMap(({ system, nodes }) =>
-    system.availableWithMajority ? nodes : [],
-  );
+): Pick<
+  PlanSummary,
+  'hasFixedPrimary' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority' | 'indispensableNodes'
+> {
+  const nodesDeclaring = (isAvailable: boolean): readonly string[] =>
+    rolesOf(test.system, test.nodes).flatMap(({ system, nodes }) =>
+      system.availableWithMajority === isAvailable ? nodes : [],
+    );
+  const [available, indispensable] = [nodesDeclaring(true), nodesDeclaring(false)];
   return {
+    ...(indispensable.length > 0 && { indispensableNodes: indispensable }),
     ...(available.length > 0 && { nodesAvailableWithMajority: available }),
     ...(test.system.hasFixedPrimary && { hasFixedPrimary: true }),
     ...stateLossesOf(test),

@@ -31,9 +31,15 @@ export function migrateRun(stored: unknown, results?: unknown): unknown {
   };
   return update(completed, {
     plan: (plan) => ifObject(plan, migratePlan),
+    assertions: (assertions) => eachObject(assertions, migrateAssertion),
     verdict: (verdict) => ifObject(verdict, withReason),
     exits: (exits) => eachObject(Array.isArray(exits) ? exits.filter(isUnplanned) : exits, migrateExit),
   });
+}
+
+/** Up to 0.10.0, a failure during a disk fault was kept apart. */
+function migrateAssertion({ afterDiskFault, ...assertion }: Members): Members {
+  return afterDiskFault === undefined ? assertion : { example: afterDiskFault, ...assertion };
 }
 
 function migratePlan(stored: Members): Members {
@@ -45,6 +51,7 @@ function migratePlan(stored: Members): Members {
     'scheduleDropsDeletes',
     'misspelledFields',
     'strictCas',
+    'isQuietTimeDefault',
   );
   return update(withFirstStart({ additions: [], goals: [], ...plan, ...casCheckerOf(stored) }), {
     additions: migrateAdditions,

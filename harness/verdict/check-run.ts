@@ -26,18 +26,21 @@ import type { BrokenCheck, JudgedPlan, RecordedFacts } from '../facts/recorded-f
 import type { StatusLine } from '../facts/status-lines.ts';
 import { costsOf } from './checks/costs.ts';
 import { crashesOf, judgeExits } from './checks/crashes.ts';
-import { excusedFailures } from './checks/excused-failures.ts';
 import { judgeActions } from './checks/judge-actions.ts';
-import { eventsOfControl, judgeControl } from './checks/judge-control.ts';
+import { eventsOfControl, judgeControl, unhealthyControl } from './checks/judge-control.ts';
 import { harmlessEvents } from './checks/judge-events.ts';
 import { judgeFailover } from './checks/judge-failover.ts';
 import { judgeIdleReads } from './checks/judge-idle-reads.ts';
 import { judgeLargeValues, withSizes } from './checks/judge-large-values.ts';
 import { judgeLogs } from './checks/judge-logs.ts';
 import { judgeMajority } from './checks/judge-majority.ts';
+import { judgeUnreadable } from './checks/judge-unreadable.ts';
+import { loggedAssertions } from './checks/logged-assertions.ts';
 import { withRecordedRecovery } from './checks/recorded-recovery.ts';
 import { judgeRecovery, type Recovery } from './checks/recovery.ts';
+import { refusedAdditions } from './checks/refused-additions.ts';
 import { withActivity } from './checks/stall-activity.ts';
+import { judgeLeaderTargets } from './checks/unknown-leader.ts';
 import type { JudgedRun } from './excuses/excuse.ts';
 import {
   addUpJudgements,
@@ -47,6 +50,7 @@ import {
   type Judgement,
   resultsOf,
   withItems,
+  withOpenItems,
 } from './judgement.ts';
 import { idleReplicas } from './notes/idle-replicas.ts';
 import { withKillsFirst } from './notes/kills-without-files.ts';
@@ -108,7 +112,7 @@ export function judgedRun(
 }
 
 export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
-  const { plan, checker, besides = [], statusLines, assertions, isPartial, leaderLines = [] } = checks;
+  const { plan, checker, besides = [], statusLines, isPartial, leaderLines = [] } = checks;
   const run = judgedRun(plan, history, checks, isPartial);
   const { recordedChecks: recorded = {} } = checks;
   const recovery = withRecordedRecovery(judgeRecovery(run), recorded);
@@ -134,13 +138,19 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const workloadResult = judgements[0]?.result;
   const crashes = crashesOf(run);
   const nodes = nodesOf(history, { ...checks, exits: crashes });
-  const ofNodes = [recovery.stall ?? caveatOnNodes(history, recovery), recovery.nodes];
+  const followers = uncheckedFollowers(run, recovery.behind);
+  const returns = recovery.nodes && withOpenItems(recovery.nodes, followers.items);
+  const ofNodes = [recovery.stall ?? caveatOnNodes(history, recovery), returns];
   judgements.push(
     judgeExits(run, nodes),
     ...ofNodes.flatMap((each) => each ?? []),
     ...judgeLogs(run, crashes, nodes),
   );
   // A system that never recovered is reported as that.
+  const hasRecovered =
+    recovery.stall === undefined && (recovery.nodes?.result.validity ?? 'valid') === 'valid';
+  const unreadable = hasRecovered && checker.name !== actions ? judgeUnreadable(run) : undefined;
+  if (unreadable) judgements.push(unreadable);
   const majority = recovery.stall?.result.validity === 'invalid' ? {} : judgeMajority(run);
   if (majority.judgement) judgements.push(majority.judgement);
   const idleReads = judgeIdleReads(run);
@@ -152,22 +162,26 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     workloadResult && withKillsFirst(workloadResult, run) === workloadResult ? workloadResult : undefined;
   const raft = judgeRaft(checks.raftFindings, run, unexplained);
   if (raft.judgement) judgements.push(raft.judgement);
-  if (assertions)
+  const assertions = [...(checks.assertions ?? []), ...loggedAssertions(run)];
+  if (assertions.length > 0)
     judgements.push(selfCounted(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
   const failover = judgeFailover(run, leaderLines);
+  const leaderTargets = judgeLeaderTargets(run, leaderLines);
+  const covered = asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served);
   const large = judgeLargeValues(run);
   judgements.push(
     asOneCheck('stats', await check(stats()), served),
-    withItems(asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served), [
+    withItems(withOpenItems(covered, leaderTargets.items), [
       ...failover.items,
       ...large.items,
+      ...refusedAdditions(run),
+      ...unhealthyControl(run),
     ]),
     ...[...groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
   );
-  const { messageCounts, failoverMessages, control } = checks;
-  const {
-    costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, failoverMessages, control }),
-  } = recorded;
+  const { messageCounts, failoverMessages } = checks;
+  const { costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, failoverMessages }) } =
+    recorded;
   if (costs) judgements.push(asOneCheck('costs', costs, checked));
   judgements.push(...judgeControl(run, judgements));
   const described = judgements.map((each) => withSizes(withActivity(each, checks.raftFindings), run));
@@ -178,16 +192,13 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(idleReads.events ?? []),
     ...failover.events,
     ...large.events,
-    ...harmlessEvents(
-      run,
-      leaderLines.some(({ node }) => node !== undefined),
-    ),
     ...(failover.items.length === 0 ? replicationGaps(run, raft.judgement?.items) : []),
     ...operatorRestarts(run),
+    ...leaderTargets.events,
+    ...harmlessEvents(run),
     ...eventsOfControl(run, judgements),
     ...idleReplicas(run, recovery.behind),
-    ...uncheckedFollowers(run, recovery.behind),
-    ...excusedFailures(assertions),
+    ...followers.events,
   ]);
   return checks.verdictOnly === true
     ? result

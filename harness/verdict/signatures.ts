@@ -10,6 +10,8 @@ export const majorityCheck = 'healthy-majority';
 export const majoritySignature = 'a healthy majority served nothing';
 export const idleReadsCheck = 'idle-reads';
 export const idleReadsSignature = 'no read was served without a write';
+export const unreadableCheck = 'unreadable-data';
+export const unreadableSignature = 'acknowledged data cannot be read';
 /** Only the built-in register has these two. */
 export const featuresCheck = 'register-features';
 export const shutdownCheck = 'hung-shutdown';
@@ -24,6 +26,7 @@ export const internalChecks: readonly string[] = [
   raftCheck,
   majorityCheck,
   idleReadsCheck,
+  unreadableCheck,
   featuresCheck,
   shutdownCheck,
   'assertions',

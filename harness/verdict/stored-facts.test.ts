@@ -55,13 +55,14 @@ it('convicts a store whose leader was inferred, and whose nodes all refused some
 });
 
 it('leaves late work unknown by its control run, and lists a recurring exception and an idle program', async () => {
-  const { conclusion, reason, excused } = await verdictOf(
+  const { conclusion, reason, excused, checklist } = await verdictOf(
     join(import.meta.dirname, 'testdata/late-work-run'),
   );
   expect([conclusion, reason]).toEqual(['unknown', expect.stringContaining('use --final-timeout 2m')]);
   expect(excused?.map(({ excuse }) => excuse)).toEqual(
-    expect.arrayContaining(['logged-exception', 'late-work', 'unconnected-program']),
+    expect.arrayContaining(['logged-exception', 'late-work']),
   );
+  expect(JSON.stringify(checklist)).toContain('passed without connecting to any node');
   expect(JSON.stringify(excused)).toContain('still occurred after the last heal');
 });
 
@@ -78,12 +79,14 @@ it('convicts a follower that stayed behind', async () => {
   expect([conclusion, reason]).toEqual(['violation', expect.stringContaining('it stayed at index')]);
 });
 
-it('names a follower whose status lost its index', async () => {
-  const { conclusion, excused } = await verdictOf(
+it('does not pass a follower whose status lost its index', async () => {
+  const { conclusion, reason } = await verdictOf(
     join(import.meta.dirname, 'testdata/unchecked-follower-run'),
   );
-  expect(conclusion).toBe('valid');
-  expect(excused?.map(({ signature }) => signature)).toContain('whether n2 caught up after the last heal');
+  expect([conclusion, reason]).toEqual([
+    'unknown',
+    expect.stringContaining('whether n2 caught up after the last heal'),
+  ]);
 });
 
 it('opens a run with deletes and large values', async () => {
@@ -100,7 +103,7 @@ it.each([
   ['was as slow', {}, 'valid'],
   ['was far faster', { slowMs: { mail: 50 } }, 'violation'],
   ['did not end', { slowMs: undefined, isPartial: true }, 'unknown'],
-])('checks a slow lap against its limit if the control run %s', async (_, changes, conclusion) => {
+])('checks a slow lap if the control run %s', async (_, changes, conclusion) => {
   const copy = await mkdtemp(join(tmpdir(), 'faultline-facts-'));
   onTestFinished(() => rm(copy, { recursive: true }));
   await cp(join(import.meta.dirname, 'testdata/slow-control-run'), copy, { recursive: true });

@@ -29,12 +29,12 @@ describe('a mail service', () => {
     [
       'stays slow',
       'drags',
-      /^VALID[^]*"mail" stayed slow .* \d\d? ms in the warm-up, and 4\d\d ms in the last/,
+      /^INVALID: n1 stayed slow: .*"mail" was \d\d? ms before the faults, and still 4\d\d ms/,
     ],
     [
       'stays slower than its latency limit',
       'drags-past-limit',
-      /^INVALID.*median latency of "mail" in the last closing lap is 4\d\d ms/,
+      /^INVALID: n1 stayed slow: .* still 4\d\d ms/,
     ],
     [
       'uses up a quota',

@@ -131,6 +131,13 @@ export class Timeline {
     );
   }
 
+  /** The laps with which a wait ended although they were still far slower than the warm-up. */
+  get slowLaps(): readonly Lap[] {
+    return this.#laps.flatMap(({ index, outcome: { evidence } }) =>
+      evidence.slowdowns === undefined ? [] : this.lapAt(index, Object(evidence)),
+    );
+  }
+
   get #laps(): readonly FaultCall[] {
     return this.calls.filter(({ index }) => this.history.value(index) === lapValue);
   }

@@ -69,7 +69,7 @@ describe('a client that follows the leader', () => {
     expect(outcome).toEqual({ type: 'ok', node: 'n3' });
     expect(httpStatusBehind(outcome)).toBe(200);
     expect(asked).toEqual(['n1', 'n3']);
-    expect(client.triedLast?.()).toBe('n3');
+    expect(client.triedNodes?.()?.at(-1)).toBe('n3');
   });
 
   it('does not follow a refusal to a node that it must avoid, but still begins at its own', async () => {

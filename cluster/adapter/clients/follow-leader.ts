@@ -37,7 +37,7 @@ export function followingClient(
 ): Client {
   const clients = new Map<StoreNode, Client>();
   let lastLeader: StoreNode | undefined;
-  let triedLast: string | undefined;
+  let tried: string[] = [];
   let isAvoided: (node: string) => boolean = () => false;
   const refusals = new RefusalStreaks();
   let closedStartupMs = 0;
@@ -51,7 +51,7 @@ export function followingClient(
   }
 
   async function callAt(at: StoreNode, call: Call, signal: AbortSignal): Promise<StoreOutcome> {
-    triedLast = at.name;
+    tried.push(at.name);
     let client = clients.get(at);
     if (client === undefined) {
       try {
@@ -72,6 +72,7 @@ export function followingClient(
 
   async function invoke(call: Call, signal: AbortSignal): Promise<StoreOutcome> {
     const reasons = new Map<StoreNode, string>();
+    tried = [];
     const kind = isRead(call) ? 'read' : 'write';
     for (let at = lastLeader !== undefined && refusals.holdsBack(kind) ? lastLeader : nodes[0]; ; ) {
       if (at === undefined) throw new Error('a client needs a node');
@@ -94,7 +95,7 @@ export function followingClient(
   return {
     startupMs: () =>
       [...clients.values()].reduce((sum, client) => sum + (client.startupMs?.() ?? 0), closedStartupMs),
-    triedLast: () => triedLast,
+    triedNodes: () => tried,
     avoid(predicate) {
       isAvoided = predicate;
     },

@@ -51,6 +51,12 @@ const bugs = {
   'aborts-on-join': { fault: 'membership', layout: 'nodes' },
   'type-error': { layout: 'roles', isSupervised: true },
   'uncaught-error': { layout: 'roles', isSupervised: true },
+  'destroys-values': { restartOf: 'db', workload: 'register', isOutage: true },
+  'stays-slow': { restartOf: 'db', isOutage: true },
+  'refuses-cas': { restartOf: 'db', workload: 'register' },
+  'logs-assertion': {},
+  'forgets-old-jobs': { workload: 'actions' },
+  'crashes-at-start': {},
 } satisfies Record<string, BugTraits>;
 
 const harmlessHabits = {

@@ -2,7 +2,7 @@
 // whether an exit is a crash, here as in the final check.
 
 import { crashSite, exceptionOf } from '../../core/crash-logs/crash-site.ts';
-import { fatalErrorOf, hadMemoryFault, hasGivenUp, isPlainStop } from '../../core/crash-logs/exit-kind.ts';
+import { hadMemoryFault, hasGivenUp, isPlainStop, reasonOf } from '../../core/crash-logs/exit-kind.ts';
 import { registerFrame } from '../../core/crash-logs/register-frames.ts';
 import type { Node, NodeName, UnexpectedExit } from '../../core/environment.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
@@ -122,11 +122,10 @@ export class ExitWatch {
     const uses = operating?.usedBy(node) ?? [];
     const downServices = uses.filter((each) => operating?.conditionsOf(each).includes('removed'));
     const isUnplanned = exit.isRequested !== true;
-    const { text, cause = '' } = fatalErrorOf(exit);
     return {
       ...exit,
       stage,
-      ...(text !== '' && system.listsOutage(`${text}\n${cause}`) && { hasListedOutage: true }),
+      ...(system.listsOutage(reasonOf(exit)) && { hasListedOutage: true }),
       ...(lastOpTime !== undefined && { time: lastOpTime }),
       ...(operating && { at: operating.clock.now(), uses }),
       ...(downServices.length > 0 && { downServices }),

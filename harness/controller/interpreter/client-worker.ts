@@ -11,8 +11,8 @@ export type CallEnd =
   /** What the client returned, not validated yet. */
   | { readonly kind: 'returned'; readonly outcome: unknown }
   | { readonly kind: 'threw'; readonly error: unknown }
-  /** `node` is the one that the client tried last, if it tells. */
-  | { readonly kind: 'timeout'; readonly node?: string | undefined; readonly isEarly?: boolean };
+  /** `nodes` are those to which the client has sent the call, if it tells. */
+  | { readonly kind: 'timeout'; readonly nodes?: readonly string[] | undefined; readonly isEarly?: boolean };
 
 interface ClientWorkerOptions {
   readonly timers: Timers;
@@ -54,7 +54,7 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
       ended: (end) => {
         if (client.isSpent === true) discardClient();
         if (end.kind === 'timeout')
-          return ended({ ...end, node: client.triedLast?.(), isEarly: isTimedOutEarly });
+          return ended({ ...end, nodes: client.triedNodes?.(), isEarly: isTimedOutEarly });
         ended(end.kind === 'done' ? { kind: 'returned', outcome: end.value } : end);
       },
       late: lateReply,

@@ -13,6 +13,7 @@ import {
 } from '../../../checkers/history/operation.ts';
 import { isJsonObject, type Json, sameValue } from '../../../checkers/json.ts';
 import { httpStatusBehind } from '../../core/http-responses.ts';
+import { passedOnField } from '../../facts/refusals.ts';
 import { isJson, shown } from '../../generator/validate.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { FaultOutcome } from '../../nemesis/nemesis.ts';
@@ -51,11 +52,27 @@ export function completionOf(call: Call, end: CallEnd, rules: ReplyRules = {}): 
     const error = { code: 'no-client', message: end.reason };
     return { completion: failed(call, error), clientIsSpent: false };
   }
-  const error =
-    end.kind === 'timeout' ? { code: 'timeout' } : { code: 'exception', message: messageOf(end.error) };
-  const triedLast = end.kind === 'timeout' && end.node !== undefined && { node: end.node };
-  const mark = end.kind === 'timeout' && end.isEarly === true && { ext: { [addedField]: earlyTimeoutMark } };
-  return { completion: { ...unknown(call, error), ...triedLast, ...mark }, clientIsSpent: true };
+  const completion =
+    end.kind === 'timeout'
+      ? timedOut(call, end)
+      : unknown(call, { code: 'exception', message: messageOf(end.error) });
+  return { completion, clientIsSpent: true };
+}
+
+function timedOut(
+  call: Call,
+  { nodes = [], isEarly }: CallEnd & { kind: 'timeout' },
+): RecordedCall['completion'] {
+  const node = nodes.at(-1);
+  const ext = {
+    ...(isEarly === true && { [addedField]: earlyTimeoutMark }),
+    ...(nodes.length > 1 && { [passedOnField]: nodes.slice(0, -1) }),
+  };
+  return {
+    ...unknown(call, { code: 'timeout' }),
+    ...(node !== undefined && { node }),
+    ...(Object.keys(ext).length > 0 && { ext }),
+  };
 }
 
 function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given: unknown): RecordedCall {

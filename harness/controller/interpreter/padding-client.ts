@@ -30,7 +30,7 @@ export function paddingClient(client: Client, largeValueBytes: number): Client {
       return client.isSpent === true;
     },
     startupMs: client.startupMs,
-    triedLast: () => client.triedLast?.(),
+    triedNodes: () => client.triedNodes?.(),
     close: () => client.close(),
   };
 }

@@ -2,17 +2,19 @@
 
 import { recheckMark } from '../../../checkers/actions/steps.ts';
 import { finalTimeoutMark } from '../../../checkers/faults/final-timeout.ts';
-import { type OpGenerator, pipe, type Wrapper } from '../../generator/generator.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { exhausted, type OpGenerator, pipe, type Wrapper, wrapper } from '../../generator/generator.ts';
 import { markedAs } from '../../generator/marks.ts';
 import { informed, phases } from '../../generator/order.ts';
 import { during } from '../../generator/parallel.ts';
-import { none } from '../../generator/sources.ts';
+import { deferred, none } from '../../generator/sources.ts';
 import { onClients, onNemesis } from '../../generator/threads.ts';
 import { delay, sleep, timeLimit } from '../../generator/timing.ts';
 import { closingLapsOf, traffic } from './client-traffic.ts';
 import { endingIfSilent } from './end-on-stall.ts';
 import { begin, healing } from './fault-script.ts';
 import { withLastLook } from './last-look.ts';
+import { retryingReads } from './retry-reads.ts';
 import type { ScheduleOptions } from './schedule-options.ts';
 
 /** The time in which a deposed leader that is connected again learns of its successor, and gets its writes. */
@@ -49,25 +51,46 @@ export function endingEarly(test: ScheduleOptions): readonly Wrapper[] {
   return [...endings, withLastLook(doubtedKey, lookAt)];
 }
 
-export function thenReadBack({ workload, rate, finalMs, stopOnCrash }: ScheduleOptions): Wrapper {
+export function thenReadBack(test: ScheduleOptions): Wrapper {
+  const { workload, rate, stopOnCrash, failedReads = () => [] } = test;
   const { readBacks = [], closingGenerator } = workload;
   if (closingGenerator) return (earlier) => informed(earlier, finalCalls(closingGenerator));
-  const rounds = readBacks.map(({ reads, copies = 1 }) =>
-    pipe(reads, delay(1000 / rate / copies), timeLimit(finalMs)),
-  );
+  const rounds = [
+    ...readBacks.map(({ reads, copies = 1 }) => pipe(reads, delay(1000 / rate / copies))),
+    deferred(() => retryingReads(failedReads())),
+  ].map(whileSucceeding(() => finalTimeoutMs(test)));
   return (earlier) => {
     const whole = rounds.reduce((before, calls) => informed(before, finalCalls(calls)), earlier);
     return stopOnCrash === true ? endingIfSilent(whole) : whole;
   };
 }
 
-function withinFinalTimeout(
-  calls: OpGenerator,
-  { workload, finalMs, extraMs }: ScheduleOptions,
-): OpGenerator {
-  const { finalTimeLimit = timeLimit } = workload;
-  const timeoutMs = (): number => finalMs + (extraMs?.() ?? 0);
-  return pipe(finalCalls(calls), finalTimeLimit(timeoutMs, onNemesis(begin(finalTimeoutMark))));
+/** Ends once no call has succeeded for this long. */
+function whileSucceeding(timeoutMs: () => number): Wrapper {
+  return wrapper<number | undefined>(undefined, {
+    next(self, context) {
+      const since = self.state ?? context.time;
+      if (context.time >= since + timeoutMs() * nanosPerMs) return exhausted;
+      return self.pass(self.inner.next(context), since);
+    },
+    update(self, context, event) {
+      const hasSucceeded = self.state !== undefined && event.type === 'ok';
+      return self.around(self.inner.update(context, event), hasSucceeded ? event.time : self.state);
+    },
+  });
+}
+
+function finalTimeoutMs({ finalMs, extraMs }: ScheduleOptions): number {
+  return finalMs + (extraMs?.() ?? 0);
+}
+
+function withinFinalTimeout(calls: OpGenerator, test: ScheduleOptions): OpGenerator {
+  const { finalTimeLimit = timeLimit } = test.workload;
+  const onTimeout = onNemesis(begin(finalTimeoutMark));
+  return pipe(
+    finalCalls(calls),
+    finalTimeLimit(() => finalTimeoutMs(test), onTimeout),
+  );
 }
 
 function finalCalls(calls: OpGenerator): OpGenerator {

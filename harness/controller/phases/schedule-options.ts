@@ -1,5 +1,6 @@
 // What the phases of a run are made from.
 
+import type { Call } from '../../../checkers/history/operation.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { Stream } from '../../core/random.ts';
 import type { Role } from '../../core/roles.ts';
@@ -48,6 +49,8 @@ export interface ScheduleOptions extends Partial<PlannedAdditions> {
   readonly isStalled?: (() => boolean) | undefined;
   /** How much longer than `finalMs` the final phase may take. Known once all faults are healed. */
   readonly extraMs?: () => number;
+  /** A read for each acknowledged key that the final reads have failed to get so far. */
+  readonly failedReads?: () => readonly Call[];
   /** The key on which --fail-fast has found a missed write, once it has. */
   readonly doubtedKey?: (() => string | undefined) | undefined;
   readonly stream: Stream;

@@ -125,7 +125,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     const isUndisturbed = !isDown && timeline.firstServerExitAt === Infinity;
     if (isUndisturbed && sampledLaps < cluster.extraLaps) return notYet;
     if (lost.some((each) => !isOpen(each))) return notRecovered(cluster, evidence);
-    // A slow lap is no failure, so its pauses grow faster.
+    // A slow lap takes long itself, so its pauses grow faster.
     if (slowdowns.length > 0 && !isOverdue)
       return again('far slower than the warm-up', Math.min(ms, timeoutMs - ms));
     return { status: 'applied', evidence: { ...evidence, ms, ...(slowdowns.length > 0 && { slowdowns }) } };

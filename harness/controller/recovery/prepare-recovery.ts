@@ -8,6 +8,7 @@ import { adds } from '../../facts/additions.ts';
 import { lapSize } from '../../facts/lap-size.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
 import { killIfAlive } from '../../nemesis/process/start-process.ts';
+import { readsToRepeat } from '../../verdict/checks/judge-unreadable.ts';
 import { parseBackground } from '../../verdict/laps/background-errors.ts';
 import { isStalled } from '../../verdict/laps/is-stalled.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -17,7 +18,9 @@ import { awaitRecovery } from './await-recovery.ts';
 export interface Recovery {
   /** Absent if the run does not wait for a stalled cluster. */
   readonly laps?: NamedNemesis;
-  readonly schedule: Pick<ScheduleOptions, 'lap' | 'isStalled'> & { readonly extraMs: () => number };
+  readonly schedule: Pick<ScheduleOptions, 'lap' | 'isStalled' | 'failedReads'> & {
+    readonly extraMs: () => number;
+  };
   observe(op: Op): void;
 }
 
@@ -58,5 +61,6 @@ export function prepareRecovery(
     },
   });
   const withoutLaps = !adds(plan.summary, 'laps') && { isStalled: () => isStalled(state.judgedSoFar()) };
-  return { laps, schedule: { lap, extraMs, ...withoutLaps }, observe: (op) => laps.observe(op) };
+  const failedReads = () => readsToRepeat(state.judgedSoFar());
+  return { laps, schedule: { lap, extraMs, failedReads, ...withoutLaps }, observe: (op) => laps.observe(op) };
 }

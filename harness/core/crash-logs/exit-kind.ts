@@ -19,6 +19,8 @@ type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords' | 'hasListedOut
 
 const faultSignals = ['SIGSEGV', 'SIGBUS', 'SIGILL', 'SIGFPE', 'SIGSYS'];
 const stopSignals = ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP'];
+/** A process may log a few more lines after the error at which it gives up. */
+const maxReasonLines = 5;
 
 export const programmingError = new RegExp(
   [
@@ -47,7 +49,8 @@ export function exitKind(exit: Exit): ExitKind {
   const { text, cause = '', kind } = fatalErrorOf(exit);
   if (programmingError.test(text)) return 'bug';
   if (failedAssertion.test(text)) return 'abort';
-  const isOutage = exit.hasListedOutage === true || endOfFile.test(text) || isOutageText(`${text}\n${cause}`);
+  const isListed = text !== '' && exit.hasListedOutage === true;
+  const isOutage = isListed || endOfFile.test(text) || isOutageText(`${text}\n${cause}`);
   return kind !== 'exit' && isOutage ? 'outage' : kind;
 }
 
@@ -59,6 +62,28 @@ export function hadMemoryFault(exit: Omit<Exit, 'lastWords'>): boolean {
 /** Whether the process chose to stop because it could not do its work. */
 export function hasGivenUp(exit: Exit): boolean {
   return ['exit', 'outage'].includes(exitKind(exit));
+}
+
+export function hasFailedAssertion(exit: Exit): boolean {
+  return failedAssertion.test(fatalErrorOf(exit).text);
+}
+
+/** Whether nothing tells the exit from one that other tooling has asked for. A host shows no exit status. */
+export function mayBeRequested(exit: Exit): boolean {
+  const isStatusUnknown = exit.code === null && exit.signal === null;
+  return (isPlainStop(exit) || isStatusUnknown) && fatalErrorOf(exit).text === '';
+}
+
+/** Its fatal error with any cause, or else the end of its log. */
+export function reasonOf(exit: Exit): string {
+  const { text, cause = '' } = fatalErrorOf(exit);
+  if (text !== '') return `${text}\n${cause}`;
+  return significantLines(excerptParts(exit.lastWords).end).slice(-maxReasonLines).join('\n');
+}
+
+/** Whether the process says that a service was out of reach. */
+export function blamesOutage(exit: Exit): boolean {
+  return exitKind(exit) === 'outage' || exit.hasListedOutage === true || isOutageText(reasonOf(exit));
 }
 
 /** Whether a process that was told to stop did just that. */

@@ -13,6 +13,7 @@ const maxFrames = 6;
 const maxMessageLength = 300;
 /** What Python, Java and Ruby print when an exception ends a thread. */
 const threadEnd = /^Exception in thread |^#<Thread:.* terminated with exception/;
+const assertionType = /Assertion(?:Error|Failed\w*)$/;
 
 export interface ExceptionReader {
   /** Whether the system counts this error as an outage, besides the built-in ones. */
@@ -34,6 +35,7 @@ export function summarizeException(
   const stackAt = runtime === 'python' ? lines.findIndex((line) => line.includes('Traceback (most')) : start;
   const endsThread = lines.slice(Math.max(0, stackAt - 1), stackAt + 1).some((line) => threadEnd.test(line));
   const isBug = programmingError.test(text) || failedAssertion.test(text);
+  const otherKind = isBug ? 'bug' : endsThread ? 'dead-thread' : isOutage ? 'outage' : 'error';
   const root = runtime === 'java' ? lines.findLast((line) => line.startsWith('Caused by: ')) : undefined;
   // A logger's prefix or a thread's name may come first.
   const own = exception.message.replace(/^Exception in thread ".*?" /, '');
@@ -46,7 +48,7 @@ export function summarizeException(
     message: [message, ...(root === undefined ? [] : [root])]
       .map((part) => mask(part.slice(0, maxMessageLength)))
       .join('; '),
-    kind: isBug ? 'bug' : endsThread ? 'dead-thread' : isOutage ? 'outage' : 'error',
+    kind: assertionType.test(typeName.exec(message)?.[0] ?? '') ? 'assertion' : otherKind,
     frames: (application.length > 0 ? application : frames.filter((frame) => !isRuntimeFrame(frame))).slice(
       0,
       maxFrames,
@@ -61,9 +63,14 @@ function outerFrames(lines: readonly string[]): readonly LoggedFrame[] {
 }
 
 /** Equal for exceptions of one type from one line, whatever IDs their messages have. */
-export function exceptionKey({ kind, message, frames: [frame] }: LoggedException): string {
+export function exceptionKey(exception: LoggedException): string {
+  return `${exceptionName(exception)}, ${exception.kind}`;
+}
+
+/** Such as `KeyError in save (app.py:12)`. */
+export function exceptionName({ message, frames: [frame] }: LoggedException): string {
   const type = frame === undefined ? undefined : typeName.exec(message)?.[0];
   const place =
     frame === undefined ? '' : ` in ${frame.function} (${frame.file?.split('/').at(-1)}:${frame.line})`;
-  return `${type ?? kindOfError(message)}${place}, ${kind}`;
+  return `${type ?? kindOfError(message)}${place}`;
 }

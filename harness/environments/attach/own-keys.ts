@@ -38,7 +38,7 @@ export function withOwnKeys(client: Client, keys: OwnKeys): Client {
       return client.isSpent ?? false;
     },
     startupMs: client.startupMs,
-    triedLast: client.triedLast,
+    triedNodes: client.triedNodes,
     avoid: client.avoid,
     close: () => client.close(),
   };

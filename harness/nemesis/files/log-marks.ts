@@ -1,5 +1,5 @@
-// A panic is a correct response to damaged data or a failed disk call. These marks separate what a node logged and
-// asserted before that from what it did afterwards.
+// A panic is a correct response to damaged data or a failed disk call. These marks separate what a node logged
+// before that from what it did afterwards.
 
 import { stat } from 'node:fs/promises';
 import * as v from 'valibot';
@@ -8,7 +8,6 @@ import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Node } from '../../core/environment.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
-import { collectAssertions, type IsExcused } from '../../facts/assertions.ts';
 import { diskFaults } from '../../facts/disk-faults.ts';
 import { type LogMark, matchingLines, tailOfLog } from '../../facts/node-logs.ts';
 import type { FaultContext } from '../fault-context.ts';
@@ -27,20 +26,7 @@ const markSchema = v.object({
 });
 
 /** Evidence for the injection of such a fault. */
-export async function markLogs(node: Node, context: FaultContext): Promise<Details> {
-  return { ...(await markLines(node, context)), ...(await markAssertions(node, context)) };
-}
-
-/** The assertions that a node has failed so far. An injection and its heal both record them. */
-export async function markAssertions(node: Node, { system }: FaultContext): Promise<Details> {
-  const output = await system.assertionOutput?.(node).catch(() => null);
-  if (output === null) return { failedAssertions: null };
-  const { assertions } = collectAssertions(new Map([[node.name, output ?? '']]));
-  const failedAssertions = assertions.flatMap(({ message, example }) => (example ? message : []));
-  return failedAssertions.length === 0 ? {} : { failedAssertions };
-}
-
-async function markLines(node: Node, { system }: FaultContext): Promise<Details> {
+export async function markLogs(node: Node, { system }: FaultContext): Promise<Details> {
   const { logs } = systemOfNode(system, node.name);
   if (logs?.never === undefined) return {};
   const logBytes = (await stat(node.logFiles[0] ?? '').catch(() => undefined))?.size ?? 0;
@@ -76,22 +62,4 @@ export function logMarks(history: History): ReadonlyMap<string, LogMark> {
       v.parse(markSchema, { ...injection, ...heal }),
     ]),
   );
-}
-
-/** Excuses the assertions that a node first failed between a fault and its heal. Corrupt data stays corrupt after the heal. */
-export function assertionExcuses(history: History): IsExcused {
-  const faults = damagingFaults(history);
-  // A mark is null if the assertions could not be read. It then excuses nothing.
-  const lists = (
-    { failedAssertions = [] }: FaultOnNode['injection'],
-    message: string,
-  ): boolean | undefined =>
-    Array.isArray(failedAssertions) ? failedAssertions.includes(message) : undefined;
-  return (name, message) =>
-    faults.some(
-      ({ node, call, injection, heal }) =>
-        node === name &&
-        lists(injection, message) === false &&
-        (heal === undefined || call.f === 'corrupt' || lists(heal, message) === true),
-    );
 }

@@ -7,7 +7,7 @@ import { type DiskFaultName, diskFaults } from '../../facts/disk-faults.ts';
 import { slownessMs } from '../../facts/storm-conditions.ts';
 import type { FaultType } from '../fault-context.ts';
 import { checkReach } from '../files/fault-reach.ts';
-import { markAssertions, markFirstError, markLogs } from '../files/log-marks.ts';
+import { markFirstError, markLogs } from '../files/log-marks.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { Postponed } from '../process/await-replication.ts';
 import { type NodeCall, nodeFault } from '../process/node-fault.ts';
@@ -65,7 +65,6 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
           ...defined({ affectedCalls }),
           ...markFirstError(node, context),
           ...started,
-          ...(await markAssertions(node, context)),
         };
       },
     },
@@ -102,7 +101,6 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
           ...healed,
           ...markFirstError(node, context),
           ...started,
-          ...(await markAssertions(node, context)),
         };
       },
     },
@@ -129,7 +127,6 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
         return {
           ...seen,
           ...(await restartIfDead(node, context, signal)),
-          ...(await markAssertions(node, context)),
         };
       },
     },

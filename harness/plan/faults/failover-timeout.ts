@@ -3,18 +3,16 @@
 import { actions } from '../../../checkers/actions/steps.ts';
 import { type TestPlan } from '../../controller/state/test-plan.ts';
 import { rolesOf } from '../../core/system-roles.ts';
+import { majorityWaitMs } from '../../nemesis/await-write.ts';
 import type { FaultTargets } from '../../nemesis/fault-targets.ts';
 import { canFailOver, mayHaveLeader } from '../../nemesis/leaders/may-have-leader.ts';
 import type { ResolvedConfig } from '../config/test-config.ts';
 
 type Cluster = Pick<TestPlan, 'system' | 'faults'> & { readonly nodes: readonly string[] };
 
-/** Some stores take up to 15 seconds to notice that their leader is gone. */
-const maxDefaultMs = 20_000;
-
-/** A fixed primary always uses up the wait, so by default it is no longer than the test. */
-export function failoverTimeoutOf({ failoverTimeoutMs, timeLimitMs }: ResolvedConfig): number {
-  return failoverTimeoutMs ?? Math.min(maxDefaultMs, timeLimitMs);
+/** By default, a failover may take as long as any healthy majority may take to serve. */
+export function failoverTimeoutOf({ failoverTimeoutMs, recoveryTimeoutMs }: ResolvedConfig): number {
+  return failoverTimeoutMs ?? majorityWaitMs(recoveryTimeoutMs);
 }
 
 /** A target that names a role may include its leader. */

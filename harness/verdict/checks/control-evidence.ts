@@ -5,6 +5,7 @@ import { shareOf, type Tally } from '../../facts/tally.ts';
 import type { EndFailure } from '../excuses/excuse.ts';
 import type { Answer } from '../laps/compare-shares.ts';
 import { answerFor } from '../laps/rises.ts';
+import { isSlowWithoutFaults } from '../laps/slowdowns.ts';
 import { isFarMore } from './stale-replicas.ts';
 
 type Rising = Pick<EndFailure, 'rises' | 'isLate'>;
@@ -35,6 +36,7 @@ export function isNewError(failure: Rising, control: Control | undefined): boole
 
 export function isInControl(failure: EndFailure, control: Control | undefined): boolean {
   if (failure.rises !== undefined) return answerOfControl(failure, control) === 'same';
+  if (failure.slowdown !== undefined) return isSlowWithoutFaults(failure.slowdown, control);
   const usualShare = control?.errorShares[failure.signature];
   const isUsual = usualShare !== undefined && !isFarMore(failure.share ?? 1, usualShare);
   return isUsual || control?.failures.includes(failure.signature) === true;

@@ -12,7 +12,6 @@ import { shortfallOf } from '../laps/compare-laps.ts';
 import { callsBetween, type Ended } from '../laps/ended-calls.ts';
 import { lostSignature } from '../laps/lost-services.ts';
 import { controlSampleOf, countedCallsOf } from '../laps/read-laps.ts';
-import { lastingSlowdowns } from '../laps/slowdowns.ts';
 import { crashesOf } from './crashes.ts';
 import { failuresAtEnd } from './recovery.ts';
 
@@ -41,7 +40,7 @@ export function controlOf(run: JudgedRun): Control {
     return { failures: [], afterCrash: shown, errorShares: {}, ...common };
 
   const stale = all.flatMap(({ signature, kind, share }) => (kind === 'stale' ? [[signature, share]] : []));
-  const slow = lastingSlowdowns(history).map(({ f, ms }) => [f, ms] as const);
+  const slow = all.flatMap(({ slowdown }) => (slowdown ? [[slowdown.f, slowdown.ms] as const] : []));
   return {
     failures: shown,
     errorShares: Object.fromEntries(stale),

@@ -8,8 +8,6 @@ import { quantiles } from '../../../checkers/quantiles.ts';
 import type { CostLimits } from '../../api/run.ts';
 import { defined } from '../../core/defined.ts';
 import type { MessageCount } from '../../core/environment.ts';
-import type { Control } from '../../facts/recorded-facts.ts';
-import { isSlowWithoutFaults, lastingSlowdowns } from '../laps/slowdowns.ts';
 import { quotaAdvice } from '../notes/added-keys-advice.ts';
 import { countedCalls } from './counted-calls.ts';
 
@@ -18,7 +16,6 @@ interface Costed {
   readonly messageCounts?: readonly MessageCount[] | undefined;
   readonly failoverMessages?: number | undefined;
   readonly costLimits?: CostLimits;
-  readonly control?: Control | undefined;
 }
 
 interface Latency {
@@ -44,13 +41,11 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
   const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
   const messages = sent === undefined ? undefined : (sent - failoverMessages) / operations.outsideFailover;
-  const slow = latency.to === '' ? slowdownCosts(history, costed) : [];
   const found: readonly Cost[] = [
     ['messages per operation', messages, costLimits.messages, plain],
     [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
     [`max latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
     ['unsuccessful operations', failed, costLimits.failed, percent],
-    ...(costed.control?.isPartial ? [] : slow),
   ];
   const duringFaults = sent === undefined ? undefined : sentDuringFaults / operations.duringFaults;
   const details = defined({
@@ -71,8 +66,6 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
     const summary = `threshold exceeded: ${[...tooHigh, ...quotaAdvice(history)].join('; ')}`;
     return { validity: 'invalid', summary, details };
   }
-  const [unconfirmed] = excesses(slow);
-  if (unconfirmed !== undefined) return unknown(`${unconfirmed}, and the control run did not reach its end`);
   const missing =
     latency.unpropagated === 0 ? [] : [`elements missing from a final read: ${latency.unpropagated}`];
   if (missing.length > 0 && (costLimits.medianMs ?? costLimits.highestMs) !== undefined)
@@ -94,19 +87,6 @@ function excesses(costs: readonly Cost[]): readonly string[] {
   return costs.flatMap(([name, value = 0, limit = Infinity, unit]) =>
     value > limit ? `${name} is ${unit(value)}, above the limit of ${unit(limit)}` : [],
   );
-}
-
-/** A system whose laps stay slow after faults would then miss the limit from now on. Only a control run can blame the faults for that. */
-function slowdownCosts(history: History, { costLimits = {}, control }: Costed): Cost[] {
-  if (control === undefined) return [];
-  const { medianMs = Infinity, highestMs = Infinity } = costLimits;
-  const afterFaults = lastingSlowdowns(history).filter((each) => !isSlowWithoutFaults(each, control));
-  return afterFaults.map(({ f, ms }) => [
-    `median latency of "${f}" in the last closing lap`,
-    ms,
-    Math.min(medianMs, highestMs),
-    inMs,
-  ]);
 }
 
 /** The time from an element's acknowledgment until every read includes it. */

@@ -18,21 +18,17 @@ export async function judgeActions(
   hasDeadlineExcuse: boolean,
   judge: (checker: Checker) => Promise<Judgement>,
 ): Promise<Judgement> {
-  const { plan, timeline } = run;
+  const { timeline } = run;
   const recorded = run.recordedChecks?.actions;
   if (recorded) return judge({ name: spec.checker, check: async () => recorded });
-  // A user who has chosen the quiet time claims that the properties outlast it.
-  const mayExcuse = ({ kind }: Doubt): boolean =>
-    kind === 'deadline' ? !hasDeadlineExcuse : kind !== 'relapse' || plan.isQuietTimeDefault === true;
+  const mayExcuse = ({ kind }: Doubt): boolean => kind !== 'deadline' || !hasDeadlineExcuse;
   const doubts = doubtsOf(timeline.history, spec)
     .filter(mayExcuse)
     .map((doubt) => ({
       ...doubt,
       ruling: excuseEndFailure({ ...doubt, kind: doubt.wait ? 'deadline' : 'errors' }, run),
     }));
-  const undone = doubts.flatMap(({ step, kind, ruling }) =>
-    ruling && (kind === 'relapse' || kind === 'lap') ? step : [],
-  );
+  const undone = doubts.flatMap(({ step, kind, ruling }) => (ruling && kind === 'relapse' ? step : []));
   const late = doubts.flatMap(({ step, wait, ruling }) =>
     wait && ruling ? [[step.name, { ...ruling, isStall: true }] as const] : [],
   );
@@ -40,12 +36,12 @@ export async function judgeActions(
   const excused = [
     ...(judgement.excused ?? []),
     ...doubts.flatMap(({ signature, sentence, ruling }) => excusedEvent(signature, sentence, ruling)),
-    ...unconnectedPrograms(timeline.history, spec.steps),
   ];
   const open = doubts
     .filter(({ ruling }) => ruling?.effect !== 'valid')
     .map(({ step, sentence, ruling }) =>
       ruling ? itemOfFailure(goalOf(step), sentence, ruling) : notShown(goalOf(step), sentence, 'stall'),
     );
-  return withOpenCalls(withOpenItems({ ...judgement, excused }, open), spec.steps, run);
+  const unconnected = unconnectedPrograms(timeline.history, spec.steps);
+  return withOpenCalls(withOpenItems({ ...judgement, excused }, [...open, ...unconnected]), spec.steps, run);
 }

@@ -1,30 +1,22 @@
-// A control run tests the same store, so its wrong results are violations of the run that it is for.
+// A control run tests the same store, so its wrong results and crashes are violations of the run that it is for.
 
 import { doubtsOf } from '../../../checkers/actions/doubts.ts';
 import { actions, stepSignature } from '../../../checkers/actions/steps.ts';
 import { type CheckResult, join } from '../../../checkers/checker.ts';
+import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { BrokenCheck } from '../../facts/recorded-facts.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { controlViolation } from '../excuses/listed-excuses.ts';
-import { asOneCheck, excusedEvent, type Judgement, resultsOf } from '../judgement.ts';
+import { asOneCheck, type Judgement, resultsOf } from '../judgement.ts';
 import { counterexampleName, customSignature, majorityCheck } from '../signatures.ts';
 
 /** Where a control run with a violation is saved, within the directory of the run that it is for. */
 export const controlDirectory = 'control';
+const controlCheck = 'control-run';
 
-/** A control run may have more load than the user asked for, so it is not held to the checks of health and speed. */
-const healthChecks: readonly string[] = [
-  'crashes',
-  'logs',
-  'liveness',
-  'nodes',
-  majorityCheck,
-  'stats',
-  'coverage',
-  'costs',
-];
+/** A control run may have more load than the user asked for, so it is not held to the checks of availability and speed. */
+const healthChecks: readonly string[] = ['liveness', 'nodes', majorityCheck, 'stats', 'coverage', 'costs'];
 
 /** One for each kind and name, by which a gate can accept it as it would in the run itself. */
 export function wrongResultsOf(
@@ -32,7 +24,7 @@ export function wrongResultsOf(
   { plan, timeline }: JudgedRun,
 ): readonly BrokenCheck[] {
   const doubts = plan.checker?.checker === actions ? doubtsOf(timeline.history, plan.checker) : [];
-  // What goes wrong only at its end, as when records expire, is what a control run is there to show.
+  // A deadline that is missed without faults too is what a control run is there to show.
   const late = doubts.map(({ step }) => stepSignature(step));
   const found = Object.entries(parts)
     .flatMap(([check, part]) => (healthChecks.includes(check) ? [] : violationsIn(check, part)))
@@ -74,25 +66,24 @@ export function judgeControl({ control }: JudgedRun, own: readonly Judgement[]):
   });
   return parts.length === 0
     ? []
-    : [asOneCheck('control-run', join(Object.fromEntries(parts)), { count: 1, unit: 'runs' })];
+    : [asOneCheck(controlCheck, join(Object.fromEntries(parts)), { count: 1, unit: 'runs' })];
 }
 
-/** What else went wrong in the control run, and is not listed for the run itself. */
+/** The control run did not recover, or missed a limit, under a load that may be more than the user asked for. */
+export function unhealthyControl({ control }: JudgedRun): readonly CountedItem[] {
+  if (control?.violation === undefined || control.wrongResults !== undefined) return [];
+  const detail = `the control run without faults had a violation of its own (see ${controlDirectory}/report.html in this run's directory): ${control.violation}`;
+  return [notShown({ kind: 'check', name: controlCheck }, detail, 'stall')];
+}
+
+/** The failures that the control run listed at its end, unless the run itself lists them. */
 export function eventsOfControl({ control }: JudgedRun, own: readonly Judgement[]): readonly ExcusedEvent[] {
   const known = own.flatMap(({ excused = [] }) => excused).map(({ signature }) => signature);
-  const failures = (control?.listed ?? [])
+  return (control?.listed ?? [])
     .filter(({ signature }) => !known.includes(signature))
-    .flatMap(({ signature, sentence }) =>
-      excusedEvent(`in the control run, ${signature}`, `in the control run, ${sentence}`, {
-        ...controlViolation,
-        reason: 'that is another run',
-      }),
-    );
-  if (control?.violation === undefined || control.wrongResults !== undefined) return failures;
-  const signature = 'the control run without faults had a violation of its own';
-  const reason = `that is another run; it is saved in this run's directory as ${controlDirectory}/`;
-  return [
-    ...excusedEvent(signature, `${signature}: ${control.violation}`, { ...controlViolation, reason }),
-    ...failures,
-  ];
+    .map((event) => ({
+      ...event,
+      signature: `in the control run, ${event.signature}`,
+      sentence: `in the control run, ${event.sentence}`,
+    }));
 }

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { isolate, kill, type Step, scriptedRun } from '../scripted-run.fixture.ts';
+import { addedField } from '../../../checkers/history/added-calls.ts';
+import { History } from '../../../checkers/history/history.ts';
+import { judgedRun } from '../check-run.ts';
+import { isolate, kill, nodes, type Step, scriptedRun } from '../scripted-run.fixture.ts';
 import { judgeFailover, withoutCheckedFailover } from './judge-failover.ts';
 
 const leads = (node: string, seconds = 0) => ({ time: seconds * 1e9, wallMs: 0, node, term: 1 });
@@ -21,10 +24,29 @@ test('a write on another node while the leader is cut off is a failover', () => 
 test('a fixed primary has no failover, although another node was taken for the leader', () => {
   const plan = { failoverTimeoutMs: 0, hasFixedPrimary: true } as const;
   const run = scriptedRun([isolate(2, 'n2'), heal], (node) => node === 'n1', plan);
-  expect(judgeFailover(run, [{ ...leads('n2'), isInferred: true }])).toMatchObject({
-    items: [],
-    events: [{ reason: expect.stringContaining('fixedPrimary') }],
+  expect(judgeFailover(run, [{ ...leads('n2'), isInferred: true }])).toEqual({ items: [], events: [] });
+});
+
+const isClaimed = { nodesAvailableWithMajority: nodes };
+
+test.each<[string, string | undefined, object, string | undefined]>([
+  ['no node serves', undefined, {}, 'fixedPrimary: true'],
+  ['no node serves, and a majority should', undefined, isClaimed, 'raise --failover-timeout'],
+  ['only the old leader serves, and a majority should', 'n1', isClaimed, 'raise --failover-timeout'],
+  ['the old leader keeps serving', 'n1', {}, undefined],
+  ['the store may need all nodes', undefined, { indispensableNodes: nodes }, undefined],
+  ['stalls are allowed', undefined, { allow: ['liveness'] }, undefined],
+])('the first failover runs out of time, and %s', (_, server, claims, advice) => {
+  const { plan, timeline } = scriptedRun([isolate(2, 'n1'), heal], (node) => node === server, {
+    failoverTimeoutMs: 8_000,
+    ...claims,
   });
+  const mark = { ext: { [addedField]: 'failover' } };
+  const history = History.of(
+    [...timeline.history].map((op) => (op.process === 'nemesis' ? { ...op, ...mark } : op)),
+  );
+  const { items } = judgeFailover(judgedRun(plan, history, { exits: [] }, false), [leads('n1')]);
+  expect(items).toMatchObject(advice ? [{ obstacle: 'stall', detail: expect.stringContaining(advice) }] : []);
 });
 
 test.each<[string, Step, (node: string, at: number) => boolean, RegExp]>([

@@ -1,9 +1,11 @@
 // Decides whether a run has been through a failover: another node acknowledged a write while the leader was cut off.
 
-import { type Checklist, type CountedItem, type Goal, met } from '../../../checkers/checklist.ts';
+import { type Checklist, type CountedItem, type Goal, met, notShown } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { cutOffNodes } from '../../../checkers/faults/connectivity.ts';
 import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../checkers/faults/fault-spans.ts';
+import { liveness } from '../../../checkers/faults/liveness.ts';
+import { addedMarkOf } from '../../../checkers/history/added-calls.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
@@ -25,26 +27,32 @@ interface Isolation {
   readonly seconds: number;
   /** A node that acknowledged a write meanwhile, and was not cut off. */
   readonly writer: NodeName | undefined;
+  /** All nodes that acknowledged a write meanwhile. */
+  readonly servers: readonly NodeName[];
+  /** One of those writes came in its second half. */
+  readonly hasServedLate: boolean;
   readonly hasServedOnBothSides: boolean;
+  readonly isFirstFailover: boolean;
 }
 
-/** An item if the run had a failover, and otherwise an event that says why not. Neither changes the verdict. */
+/** An item if the run had a failover or its first one failed, and otherwise an event that says why it had none. */
 export function judgeFailover(
   run: JudgedRun,
   leaders: readonly LeaderLine[],
 ): { readonly items: readonly CountedItem[]; readonly events: readonly ExcusedEvent[] } {
   const { plan, timeline, isPartial } = run;
-  if (plan.failoverTimeoutMs === undefined) return { items: [], events: [] };
+  if (plan.failoverTimeoutMs === undefined || expectsNoFailover(plan)) return { items: [], events: [] };
   const spans = faultSpans(timeline.history, plan.faults);
   const isolations = spans
     .filter(({ fault, outcome }) => fault === 'partition' && whyWithoutEffect(outcome) === undefined)
     .map((span) => isolationOf(span, spans, run, leaders));
   const isLeaderKnown = liveClaims(leaders).isWatched || isolations.some(({ hasLeader }) => hasLeader);
   const shown = isLeaderKnown ? leaderReplaced(isolations) : eachNodeSpared(isolations, plan.nodes);
-  // A fixed primary has no successor, so an apparent one means that the leader was inferred wrongly.
-  if (shown !== undefined && !expectsNoFailover(plan)) return { items: [shown], events: [] };
+  if (shown !== undefined) return { items: [shown], events: [] };
   // A run that was stopped has not tried all that it would have.
   if (isPartial) return { items: [], events: [] };
+  const failed = isolations.find((each) => hasFailedToFailOver(each, plan));
+  if (failed !== undefined) return { items: [failedFailover(failed, plan)], events: [] };
   const hasClaims = leaders.some(({ term, isInferred }) => term !== undefined && !isInferred);
   const reason = whyNot(isolations, { isLeaderKnown, hasClaims }, plan);
   return {
@@ -87,9 +95,8 @@ function isolationOf(
   const isDisturbed = allSpans.some(
     (other) => other.fault !== span.fault && other.from <= from && from <= other.to,
   );
-  const writers = timeline
-    .writesBetween(appliedIndex, healIndex)
-    .flatMap(({ type, node = '' }) => (type === 'ok' ? node : []));
+  const acknowledged = timeline.writesBetween(appliedIndex, healIndex).filter(({ type }) => type === 'ok');
+  const writers = acknowledged.map(({ node = '' }) => node);
   // Clients may have reached the old leader in place of their own nodes. So a new one must be reported, or else the old one must be silent.
   const isReplaced =
     claims.length === 0 || isInferred
@@ -104,6 +111,9 @@ function isolationOf(
     isDoubtful: (isAimed || isClaimed) && isInferred && isDisturbed,
     seconds: (to - from) / nanosPerSecond,
     writer: writers.find((node) => isReplaced && !nodes.includes(node)),
+    servers: [...new Set(writers)],
+    hasServedLate: acknowledged.some(({ time }) => time > (from + to) / 2),
+    isFirstFailover: addedMarkOf(timeline.history, span.startIndex) === 'failover',
     hasServedOnBothSides: new Set(writers.map((node) => nodes.includes(node))).size > 1,
   };
 }
@@ -127,6 +137,40 @@ function eachNodeSpared(
   return met(failoverGoal, detail, { count: 1, unit: 'failovers' });
 }
 
+/** A leader that keeps serving needs no successor, unless the store claims that a majority serves. */
+function hasFailedToFailOver(isolation: Isolation, plan: JudgedRun['plan']): boolean {
+  const { nodes, seconds, servers } = isolation;
+  const {
+    failoverTimeoutMs = 0,
+    allow = [],
+    indispensableNodes = [],
+    nodesAvailableWithMajority = [],
+  } = plan;
+  const isWaived = allow.includes(liveness) || nodes.some((node) => indispensableNodes.includes(node));
+  if (isWaived || failoverTimeoutMs === 0 || seconds < failoverTimeoutMs / 1000) return false;
+  const isOwed = nodes.every((node) => nodesAvailableWithMajority.includes(node));
+  return (
+    isolation.isFirstFailover &&
+    servers.every((node) => nodes.includes(node)) &&
+    (isOwed || !isolation.hasServedLate)
+  );
+}
+
+function failedFailover(
+  { nodes, seconds }: Isolation,
+  { nodesAvailableWithMajority }: JudgedRun['plan'],
+): CountedItem {
+  const fact = `no other node acknowledged a write while ${nodesText(nodes)} cut off for ${seconds.toFixed(1)} s`;
+  const declaration = nodesAvailableWithMajority
+    ? ''
+    : '; if no node ever takes over, set `fixedPrimary: true` in the adapter';
+  return notShown(
+    failoverGoal,
+    `${fact}; if a failover takes longer, raise --failover-timeout${declaration}`,
+    'stall',
+  );
+}
+
 /** `--failover-timeout` overrides the adapter's `fixedPrimary`. */
 function expectsNoFailover({ hasFixedPrimary, failoverTimeoutMs }: JudgedRun['plan']): boolean {
   return hasFixedPrimary === true && failoverTimeoutMs === 0;
@@ -137,7 +181,6 @@ function whyNot(
   { isLeaderKnown, hasClaims }: { readonly isLeaderKnown: boolean; readonly hasClaims: boolean },
   plan: JudgedRun['plan'],
 ): string {
-  if (expectsNoFailover(plan)) return 'the adapter has `fixedPrimary: true`';
   const [longest] = isolations
     .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
     .toSorted((a, b) => b.seconds - a.seconds);

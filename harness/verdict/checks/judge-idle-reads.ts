@@ -76,7 +76,7 @@ function stallAtEnd(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun)
   if (to - from < timeoutNanos) return undefined;
   const failures = ops.slice(last + 1).filter(({ error }) => error !== undefined);
   // Any member may lead by now, so each must have been asked late in the stall.
-  const asked = failures.filter((op) => op.time > to - timeoutNanos / 2).flatMap((op) => askedNodes(op, run));
+  const asked = failures.filter((op) => op.time > to - timeoutNanos / 2).flatMap(askedNodes);
   const members = clientNodes(run.plan).filter((node) => period.majority.includes(node));
   const write = members.every((node) => asked.includes(node)) ? writeAfter(period, run) : undefined;
   return write && { period, from, to, failures, write };

@@ -35,14 +35,36 @@ test('a write within each timeout meets the check, and a later stall does not', 
   expect(outcomeOf(steps, (node, at) => node === 'n2' && at < 9).judgement?.result.validity).toBe('invalid');
 });
 
-test('without the declaration, the outage is listed with the field', () => {
-  const { judgement, events } = outcomeOf([kill(2, 'n1'), restart], never, {
-    nodesAvailableWithMajority: [],
-  });
-  expect(judgement).toBeUndefined();
-  expect(events).toMatchObject([
-    { excuse: 'majority-outage', reason: expect.stringContaining('availableWithMajority: true') },
+test('without a declaration, the outage is unknown, and names the fields', () => {
+  const { judgement } = outcomeOf([kill(2, 'n1'), restart], never, { nodesAvailableWithMajority: [] });
+  expect(judgement?.items).toMatchObject([
+    {
+      status: 'not-shown',
+      obstacle: 'stall',
+      detail: expect.stringMatching(/fixedPrimary.*availableWithMajority/),
+    },
   ]);
+});
+
+test.each([{ hasFixedPrimary: true }, { indispensableNodes: nodes }])('%j excuses the outage', (waiver) => {
+  const plan = { nodesAvailableWithMajority: [], ...waiver };
+  expect(outcomeOf([kill(2, 'n1'), restart], never, plan)).toMatchObject({
+    events: [{ excuse: 'majority-outage' }],
+  });
+});
+
+test.each([
+  ['went straight to the old leader', {}, undefined],
+  ['were passed on to it by the majority', { ext: { passedOnBy: ['n2', 'n3'] } }, 'invalid'],
+])('writes that %s', (_, path, validity) => {
+  const { plan, timeline } = scriptedRun([isolate(2, 'n1'), [30, 'stop-partition', {}]], never, declared);
+  const timeout = { node: 'n1', error: { code: 'timeout' }, ...path };
+  const history = History.of(
+    [...timeline.history].map((op) => (op.type === 'fail' ? { ...op, ...timeout } : op)),
+  );
+  expect(judgeMajority(judgedRun(plan, history, { exits: [] }, false)).judgement?.result.validity).toBe(
+    validity,
+  );
 });
 
 test('an election may take five seconds, however short the recovery timeout is', () => {

@@ -6,12 +6,12 @@ import type { Op } from '../../../checkers/history/operation.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { ActivityScope } from '../../../checkers/raft/activity.ts';
-import { clientNodes, homeNodes } from '../../core/roles.ts';
+import { clientNodes } from '../../core/roles.ts';
 import { nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
-import { refusingNodes } from '../../facts/refusals.ts';
+import { passedOnField, refusingNodes } from '../../facts/refusals.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { excuseOutage } from '../excuses/excuses.ts';
-import { majorityOutage } from '../excuses/listed-excuses.ts';
+import { excuseOutage, type Ruling } from '../excuses/excuses.ts';
+import { majorityOutage, undeclaredMajority } from '../excuses/listed-excuses.ts';
 import { allowedStall } from '../excuses/outage-excuses.ts';
 import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
 import { isAnswer } from '../laps/call-errors.ts';
@@ -52,11 +52,10 @@ export function judgeMajority(run: JudgedRun, endTime = Infinity): MajorityOutco
   const outages = periods.flatMap((period) => outageIn(period, timeoutNanos, run) ?? []);
   const owed = outages.find(({ period }) => isDeclared(period));
   if (owed !== undefined) return judgeOutage(owed, timeoutNanos, run);
-  const reason = run.plan.hasFixedPrimary
-    ? 'the adapter has `fixedPrimary: true`'
-    : 'the adapter lacks `availableWithMajority: true`';
+  const undeclared = outages.find(({ period }) => waiverOf(period, run) === undefined);
+  if (undeclared !== undefined) return judgeOutage(undeclared, timeoutNanos, run, undeclaredOutage);
   const events = outages.flatMap((each) =>
-    excusedEvent(signature, briefText(each), { ...majorityOutage, reason }),
+    excusedEvent(signature, briefText(each), { ...majorityOutage, reason: waiverOf(each.period, run) ?? '' }),
   );
   const served = periods.filter((period) => isDeclared(period) && hasServedWithoutOthers(period, run));
   const [first] = served;
@@ -64,6 +63,21 @@ export function judgeMajority(run: JudgedRun, endTime = Infinity): MajorityOutco
   const summary = `writes were acknowledged while ${sidesText(first)}`;
   const evidence = { count: served.length, unit: 'cases' } as const;
   return { judgement: asOneCheck(majorityCheck, { validity: 'valid', summary }, evidence), events };
+}
+
+const undeclaredOutage: Ruling = {
+  ...undeclaredMajority,
+  reason:
+    'the store may need one particular node; set `fixedPrimary: true` in the adapter if it does, and otherwise `availableWithMajority` to true or false',
+};
+
+/** The declaration by which the store need not serve in this period. */
+function waiverOf({ down, cutOff }: HealthyPeriod, { plan }: JudgedRun): string | undefined {
+  if (plan.hasFixedPrimary) return 'the adapter has `fixedPrimary: true`';
+  const { indispensableNodes = [], nodes } = plan;
+  const absent = down.length + cutOff.length === 0 ? nodes : [...down, ...cutOff];
+  const isWaived = absent.some((node) => indispensableNodes.includes(node));
+  return isWaived ? 'the adapter has `availableWithMajority: false`' : undefined;
 }
 
 /** For a run that has not ended: the sentence of a violation that nothing later can excuse. */
@@ -97,13 +111,10 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
   for (const to of [...servedAt, history.time(period.to)]) {
     if (to - from >= timeoutNanos) {
       const failed = writes.filter((op) => from < op.time && op.time <= to && !isAnswer(op));
-      // If the majority served in the end, its clients may only have waited for a former leader, so a write counts from when it began.
-      const askedAt = ({ index, time }: Op): number =>
-        servedAt.includes(to) ? history.time(history.partner(index)) : time;
-      // Any member may lead by now, so each must have failed a write late in the outage.
+      // Any member may lead by now, so each must have failed a write that began late in the outage.
       const asked = failed
-        .filter((op) => askedAt(op) > from + timeoutNanos / 2)
-        .flatMap((op) => askedNodes(op, run));
+        .filter(({ index }) => history.time(history.partner(index)) > from + timeoutNanos / 2)
+        .flatMap(askedNodes);
       if (members.every((node) => asked.includes(node))) return { period, from, to, attempts: failed.length };
     }
     from = to;
@@ -111,15 +122,18 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
   return undefined;
 }
 
-/** A timeout names the node that was tried last, to which the client's own node had passed the call. */
-export function askedNodes(completion: Op, { plan }: JudgedRun): readonly (string | undefined)[] {
-  const own = completion.error?.code === 'timeout' ? [homeNodes(plan)(completion.process)] : [];
-  return [...own, completion.node, ...refusingNodes(completion, completion)];
+/** The nodes to which a call was sent. A client that knows the leader may not have asked its own node. */
+export function askedNodes(completion: Op): readonly (string | undefined)[] {
+  const passedOnBy = completion.ext?.[passedOnField];
+  const earlier = Array.isArray(passedOnBy) ? passedOnBy.map(String) : [];
+  return [...earlier, completion.node, ...refusingNodes(completion, completion)];
 }
 
-function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun): MajorityOutcome {
+/** `doubt` makes the outage unknown, unless the user has allowed it. */
+function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun, doubt?: Ruling): MajorityOutcome {
   const sentence = outageText(outage);
-  const ruling = excuseOutage({ nodes: [] }, run);
+  const excuse = excuseOutage({ nodes: [] }, run);
+  const ruling = excuse?.id === allowedStall.id ? excuse : (doubt ?? excuse);
   const events = excusedEvent(signature, sentence, ruling);
   // Unlike after a stall at the end of a run, everything else has been checked.
   if (ruling?.id === allowedStall.id) return { events };

@@ -5,7 +5,7 @@ import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
 import { levelOf } from '../excuses/excuses.ts';
 import { uncheckedFollowers } from '../notes/unchecked-followers.ts';
-import { judgeRecovery, nodeFailure } from './recovery.ts';
+import { judgeRecovery, nodeFailure, slowFailure } from './recovery.ts';
 
 const nemesis = (f: string, status: string, evidence = {}) => [
   { process: 'nemesis', f, time: 0, type: 'invoke' } as const,
@@ -59,7 +59,7 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
   ['gets the error about as often without faults', { partial }, withShare(0.2), {}, 'met', 'without-faults'],
   ['gets the error only rarely without faults', { partial }, withShare(0.01), {}, 'violated'],
   ['has no control run', { partial }, {}, {}, 'not-shown', 'no-control'],
-  ['belongs to a running cluster', { partial }, {}, { isAttached: true }, 'met', 'running-cluster'],
+  ['belongs to a running cluster', { partial }, {}, { isAttached: true }, 'not-shown', 'no-control'],
   ['fails in part in real time', { partial }, clean, local, 'violated'],
   [
     'also times out in real time',
@@ -96,14 +96,7 @@ const followerStays = { control: { failures: [], errorShares: { 'a node lacks co
 it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
   ['after a fault', clean, {}, 'violated'],
   ['without faults too', followerStays, {}, 'met', 'without-faults'],
-  ['in real time', clean, local, 'met', 'slow-repair'],
-  [
-    'in real time, although it claims Raft',
-    clean,
-    { ...local, declaresRaft: true },
-    'not-shown',
-    'real-time',
-  ],
+  ['in real time', clean, local, 'not-shown', 'real-time'],
   ['while a crash keeps another node down', { crashedNodes: ['n2'] }, {}, 'met', 'disturbed-follower'],
 ])('a follower that stays behind %s', (_, facts, more, status, excuse) => {
   const seen: RecordedFacts = {
@@ -135,19 +128,50 @@ it.each([
   expect(nodes?.items).toMatchObject([{ status, detail: expect.stringContaining(text) }]);
 });
 
-it.each<[string, string, Partial<JudgedPlan>, string[], string[]]>([
-  ['after a fault', 'kill', {}, [], ['n1 and n2']],
-  ['if one is known to be behind', 'kill', {}, ['n1'], ['n2']],
-  ['without faults', 'await-leader', {}, [], []],
-  ['if they need not catch up', 'kill', { allow: ['liveness'] }, [], []],
-])('the warning about unchecked followers %s', (_, call, more, behind, named) => {
+function uncheckedOf(follower: object, call = 'kill', more: Partial<JudgedPlan> = {}, behind: string[] = []) {
   const nodes = ['n1', 'n2'];
   const seen: RecordedFacts = {
     exits: [],
-    uncheckedFollowers: nodes.map((node) => ({ node, source: 'status' })),
+    uncheckedFollowers: nodes.map((node) => ({ node, source: 'status', ...follower })),
   };
   const run = judgedRun({ ...plan, nodes, ...more }, History.of(nemesis(call, 'applied')), seen, false);
-  expect(uncheckedFollowers(run, behind).map((event) => [levelOf(event), event.signature])).toEqual(
-    named.map((names) => ['warning', `whether ${names} caught up after the last heal`]),
-  );
+  return uncheckedFollowers(run, behind);
+}
+
+it.each<[string, string, Partial<JudgedPlan>, string[], string[]]>([
+  ['after a fault', 'kill', {}, [], ['n1', 'n2']],
+  ['if one is known to be behind', 'kill', {}, ['n1'], ['n2']],
+  ['without faults', 'await-leader', {}, [], []],
+  ['if they need not catch up', 'kill', { allow: ['liveness'] }, [], []],
+])('followers whose status lost its index %s', (_, call, more, behind, named) => {
+  expect(uncheckedOf({}, call, more, behind)).toMatchObject({
+    items: named.map((name) => ({ name, status: 'not-shown', obstacle: 'stall' })),
+    events: [],
+  });
+});
+
+it('a recording that ended early holds nothing against a follower', () => {
+  const { items, events } = uncheckedOf({ source: 'messages', cutOffReason: 'there were too many' });
+  expect([items, events.map(levelOf)]).toEqual([[], ['warning']]);
+});
+
+const withSlowControl = (ms: number) => ({
+  control: { failures: [], errorShares: {}, slowMs: { write: ms } },
+});
+
+it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
+  ['in the simulator', clean, {}, 'violated'],
+  ['in real time', clean, local, 'not-shown', 'real-time'],
+  ['without a control run', {}, {}, 'not-shown', 'no-control'],
+  ['on a running cluster', {}, { ...local, isAttached: true }, 'not-shown', 'no-control'],
+  ['without faults too', withSlowControl(2_000), {}, 'met', 'without-faults'],
+  ['and far slower than without faults', withSlowControl(200), {}, 'violated'],
+  ['within its limit', {}, { costLimits: { medianMs: 5_000 } }, 'met', 'latency-limit'],
+  ['beyond its limit', clean, { costLimits: { medianMs: 2_000 } }, 'violated'],
+])('a node that stays slow %s', (_, facts, more, status, excuse) => {
+  const history = History.of(nemesis('kill', 'applied'));
+  const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
+  const run = judgedRun({ ...plan, ...more }, history, { exits: [], nodeReturns, ...facts }, false);
+  const { nodes } = judgeRecovery(run, [slowFailure({ node: 'n1', f: 'write', usualMs: 3, ms: 3_000 })]);
+  expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
 });

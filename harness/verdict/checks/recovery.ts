@@ -27,6 +27,7 @@ import { errorKind, isAnswer, isReply } from '../laps/call-errors.ts';
 import { shortfallOf, stalledWrite } from '../laps/compare-laps.ts';
 import { callsBetween, writesAmong } from '../laps/ended-calls.ts';
 import { isOpen, type Loss, lostSignature } from '../laps/lost-services.ts';
+import type { Slowdown } from '../laps/slowdowns.ts';
 import type { Lap } from '../timeline.ts';
 import { staleReplicasOf } from './stale-replicas.ts';
 
@@ -55,7 +56,7 @@ export interface Recovery {
 /** Without a node, it is the stall of the whole cluster. */
 interface Failure
   extends EndFailure,
-    Pick<Outage, 'isPrompt' | 'isFollower' | 'unseen' | 'lacksOnlyOldKeys' | 'untried' | 'isCutShort'> {
+    Pick<Outage, 'isPrompt' | 'isFollower' | 'unseen' | 'untried' | 'isCutShort'> {
   readonly node?: string;
   readonly detail: string;
   readonly evidence?: StallEvidence;
@@ -73,6 +74,9 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
   const { plan, timeline } = run;
   const laps = timeline.lastLaps.map((lap) => ({ lap, stall: stalledWrite(lap, plan, timeline) }));
   const lost = laps.flatMap((each) => (each.stall ? [] : shortfallOf(each.lap, plan, timeline).lost));
+  const slow = timeline.slowLaps.flatMap((lap) =>
+    shortfallOf(lap, plan, timeline).lastingSlowdowns.map(slowFailure),
+  );
   const { lap, stall: lastWrite } = laps.find(({ stall }) => stall !== undefined) ?? {};
   const stall = stallFailure(lap && stallEvidence(lap, run), lastWrite?.error, run);
   const later = callsBetween(timeline.history, plan, laps.at(-1)?.lap.to ?? Infinity, Infinity).filter(
@@ -87,7 +91,7 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
   const followers = (run.laggingFollowers ?? [])
     .filter(({ node }) => !stale.some((failure) => failure.node === node))
     .map((follower) => followerFailure(follower, run));
-  return { all: [...stall, ...nodes, ...stale, ...followers], lost };
+  return { all: [...stall, ...nodes, ...stale, ...followers, ...slow], lost };
 }
 
 /** The period in which the healed cluster accepted no write; undefined if it recovered. */
@@ -100,14 +104,24 @@ export function finalStall({ plan, timeline }: JudgedRun): ActivityScope | undef
 
 function staleFailures(run: JudgedRun): readonly Failure[] {
   const replicas = staleReplicasOf(run.timeline.history, run.plan);
-  return replicas.map(({ node, missing, writes, lacksOnlyOldKeys }, i) => ({
+  return replicas.map(({ node, missing, writes }, i) => ({
     node,
-    lacksOnlyOldKeys,
     kind: 'stale',
     signature: `${roleOf(node, run)} lacks acknowledged writes`,
     share: missing / writes,
     detail: `its last reads still lack ${missing} of ${plural(writes, 'acknowledged write')} at the final timeout${i === replicas.length - 1 ? `; ${slowSyncAdvice}` : ''}`,
   }));
+}
+
+export function slowFailure(slowdown: Slowdown): Failure {
+  const { node, f, usualMs, ms } = slowdown;
+  return {
+    node,
+    kind: 'slow',
+    slowdown,
+    signature: `"${f}" stayed slow`,
+    detail: `the median latency of "${f}" was ${usualMs} ms before the faults, and still ${ms} ms after the recovery timeout; if that is acceptable, set a limit with --at-most median=DURATION`,
+  };
 }
 
 function remarkOn({ sentBytes = 0, snapshots = 0, refusals = 0 }: LaggingFollower): string {
@@ -207,7 +221,11 @@ export function judgeRecovery(run: JudgedRun, all: readonly Failure[] = failures
       subject === 'cluster' ? { nodes: clientNodes(run.plan) } : { ...subject, nodes: [subject.node] };
     const byFaults = excuseOutage({ ...failure, ...outage }, run);
     // If a fault explains an outage, a control run could add nothing.
-    const isExplained = failure.kind !== 'errors' && byFaults !== undefined && byFaults.id !== 'real-time';
+    const isExplained =
+      failure.kind !== 'errors' &&
+      failure.kind !== 'slow' &&
+      byFaults !== undefined &&
+      byFaults.id !== 'real-time';
     return isExplained ? byFaults : (excuseEndFailure(failure, run) ?? byFaults);
   };
   const stall = all.find(({ node }) => node === undefined);
@@ -243,9 +261,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     const isUnproven = isOpen(failure) && ruling !== undefined;
     if (isUnproven && ruling.id === withoutFaults.id) return [];
     const why = state === 'down' ? withPowerDamage(detail, run.timeline.history, node) : detail;
-    const inTime = failure.hasServedLater ? ' in time' : '';
-    const lag = failure.unseen === undefined ? 'did not catch up' : 'may not have caught up';
-    const claim = kind === 'stale' ? `${node} ${lag}` : `${node} did not come back${inTime}`;
+    const claim = claimAbout(node, failure);
     const sentence = `${isUnproven ? `${node} may fail more calls than before` : claim}: ${why}`;
     // A crash is reported by itself.
     const excused = excusedEvent(
@@ -256,7 +272,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     // A system that serves, but with data missing, has no excuse in the faults.
     const outageRuling = kind === 'outage' || kind === 'hang' ? ruling : undefined;
     return {
-      state: isUnproven && ruling.effect === 'valid' ? seen.state : state,
+      state: (isUnproven || kind === 'slow') && ruling?.effect === 'valid' ? seen.state : state,
       isBehind: kind === 'stale',
       outageRuling,
       excused,
@@ -274,6 +290,13 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     item: met(nodeGoal(node), `${node}: ${seen.detail}`, hasStalled ? noEvidence : restartsOf(node, run)),
   };
   return { ...seen, ...back, ...worst, excused: judged.flatMap(({ excused }) => excused) };
+}
+
+function claimAbout(node: string, { kind, unseen, hasServedLater }: Failure): string {
+  if (kind === 'slow') return `${node} stayed slow`;
+  if (kind === 'stale')
+    return unseen === undefined ? `${node} did not catch up` : `${node} may not have caught up`;
+  return `${node} did not come back${hasServedLater ? ' in time' : ''}`;
 }
 
 /** Whether clients use the node, directly or not, or it works on something that they use. */

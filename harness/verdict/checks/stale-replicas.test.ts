@@ -51,23 +51,7 @@ it.each<[string, Read[], number]>([
   ['serves no reads', refusals(2), 0],
   ['has stopped serving reads', [['n2', [1]], ...refusals(10)], 0],
 ])('a replica that %s', (_, reads, missing) => {
-  expect(staleAfter(reads)).toEqual(
-    missing === 0 ? [] : [{ node: 'n2', missing, writes: 2, lacksOnlyOldKeys: false }],
-  );
-});
-
-it.each([
-  ['k1000002', true],
-  ['long-1', false],
-])('a replica that lacks only %s lacks only old keys: %s', (key, lacksOnlyOldKeys) => {
-  const call = (node: string, f: string, value?: number) =>
-    (['invoke', 'ok'] as const).map((type) => ({ process: 0, node, f, key, type, ...(value && { value }) }));
-  const finalReads = [...call('n1', 'read', 1), ...call('n2', 'read')];
-  const ops = [...call('n1', 'write', 1), ...phase('final'), ...finalReads, ...phase('final-timeout')];
-  const history = History.of(ops.map((op, time) => ({ ...op, time })));
-  expect(staleReplicasOf(history, { workload: 'register', lapCalls: [] })).toEqual([
-    { node: 'n2', missing: 1, writes: 1, lacksOnlyOldKeys },
-  ]);
+  expect(staleAfter(reads)).toEqual(missing === 0 ? [] : [{ node: 'n2', missing, writes: 2 }]);
 });
 
 it('convicts no replica before the final timeout', () => {

@@ -4,7 +4,6 @@ import { type DataKind, finalReadsOf } from '../../../checkers/consistency/final
 import { finalStateOf } from '../../../checkers/consistency/stale-nodes.ts';
 import { guarantees } from '../../../checkers/guarantees.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { isLaterWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 
 const kindsByWorkload = new Map<unknown, DataKind>([
@@ -19,8 +18,6 @@ export interface StaleReplica {
   readonly missing: number;
   /** The number of acknowledged writes. */
   readonly writes: number;
-  /** All that it lacks are keys that were written once, and that other nodes have. */
-  readonly lacksOnlyOldKeys: boolean;
 }
 
 type Plan = Pick<JudgedPlan, 'workload' | 'checker' | 'lapCalls'>;
@@ -40,10 +37,7 @@ export function staleReplicasOf(history: History, plan: Plan): readonly StaleRep
   const countsLosses = kind === 'register' || ignoresLosses(plan);
   return staleNodes.flatMap(({ node, missing }) => {
     const owed = missing.filter(({ isElsewhere }) => isElsewhere || countsLosses);
-    const lacksOnlyOldKeys = owed.every(
-      ({ isElsewhere, write }) => isElsewhere && isLaterWriteOnceKey(write.key),
-    );
-    return owed.length === 0 ? [] : { node, missing: owed.length, writes, lacksOnlyOldKeys };
+    return owed.length === 0 ? [] : { node, missing: owed.length, writes };
   });
 }
 

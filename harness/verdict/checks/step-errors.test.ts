@@ -13,6 +13,7 @@ const steps = [
   { name: 'act', kind: 'action' },
   { name: 'safe', kind: 'always' },
   { name: 'live', kind: 'eventually' },
+  { name: 'suite', kind: 'always', isCommand: true },
 ] as const;
 
 /** Passed, an outage, an unrecognized error, and a schema's error. */
@@ -25,7 +26,7 @@ const completions: Record<string, Pick<Op, 'type' | 'error'>> = {
 
 /** Each word is a fault's call, a phase, or a step with its node and outcome. `healthy` is five successful actions. */
 async function judge(script: string) {
-  const words = `${script} live+ safe+`.replaceAll('healthy', 'act+ '.repeat(5).trim()).split(' ');
+  const words = `${script} live+ safe+ suite+`.replaceAll('healthy', 'act+ '.repeat(5).trim()).split(' ');
   const ops = words.flatMap((word, i): Omit<Op, 'index'>[] => {
     const completion = completions[word.slice(-1)];
     const isFault = word === 'kill' || word === 'start';
@@ -49,19 +50,17 @@ async function judge(script: string) {
 }
 
 it.each([
-  ['act+ safe! healthy final', 'the start'],
-  ['healthy kill healthy safe! start final', 'kill'],
-  ['healthy kill start act+ act+ act+ act? act+ act+ safe! final', 'kill'],
-  ['healthy kill start healthy safe@n2! final', 'kill'],
-  ['healthy final live+ safe+ recheck safe!', 'the quiet time'],
-  ['healthy act! final', 'may refuse an action'],
+  ['act+ suite! healthy final', 'the start'],
+  ['healthy kill healthy suite! start final', 'kill'],
+  ['healthy kill start act+ act+ act+ act? act+ act+ suite! final', 'kill'],
+  ['healthy kill start healthy suite@n2! final', 'kill'],
+  ['healthy final live+ safe+ recheck suite!', 'the quiet time'],
   ['healthy final live!', 'held later'],
 ])('excuses the error in %s', async (script, reason) => {
   expect(await judge(script)).toMatchObject({
     result: { validity: 'valid' },
     excused: expect.arrayContaining([
       expect.objectContaining({
-        excuse: 'unrecognized-error',
         reason: expect.stringContaining(reason),
         count: 1,
       }),
@@ -71,8 +70,11 @@ it.each([
 
 it.each([
   'healthy safe! kill start final',
-  'healthy kill start healthy safe! final',
-  'healthy kill start healthy act? safe! final',
+  'healthy kill safe! start final',
+  'healthy kill start act! final',
+  'healthy act! final',
+  'healthy kill start healthy suite! final',
+  'healthy kill start healthy act? suite! final',
   'healthy act# final',
   'healthy act@n2+ act@n2+ act@n2+ act@n2+ act@n2+ final live@n2!',
 ])('does not excuse the error in %s', async (script) => {

@@ -3,7 +3,6 @@
 import {
   goalOf,
   hasPassed,
-  invalidReplyCode,
   isRecheckMark,
   isUnrecognized,
   resultOf,
@@ -86,12 +85,14 @@ function unrecognizedErrors(ops: readonly Op[], steps: readonly Step[], run: Jud
         const message = messageOf(op, step);
         return {
           step,
-          ending: op.error?.code === invalidReplyCode ? 'invalid-reply' : 'error',
+          ending: 'error',
           disturbance: disturbanceOf(op),
           passedLater: (lastPasses.get(`${op.node} ${op.f}`) ?? -1) > op.index,
           signature: `${stepText(step)}: ${kindOfError(message, run.plan.nodes)}`,
           sentence: `${stepText(step)} ended with an unrecognized error: ${message}`,
-          advice: ` (while the system was healthy); ${step.isCommand ? "if that is a violation, add it to the program's violation" : 'use an assertion if that is a violation, or add it to outageErrors if it is an outage'}`,
+          advice: step.isCommand
+            ? " (while the system was healthy); if that is a violation, add it to the program's violation"
+            : '; use an assertion if that is a violation, or add it to outageErrors if it is an outage',
         };
       }),
   );

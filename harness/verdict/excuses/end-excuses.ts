@@ -7,7 +7,7 @@ import { sharesNoWrite } from '../notes/replication-gaps.ts';
 import type { EndFailure, Excuse } from './excuse.ts';
 
 /** A control run can excuse these. It can only make the others unknown. */
-const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind === 'stale';
+const isSymptom = ({ kind }: EndFailure): boolean => ['errors', 'stale', 'slow'].includes(kind);
 
 export const withoutControl = {
   id: 'no-control',
@@ -16,13 +16,13 @@ export const withoutControl = {
   text: {
     what: 'What `without-faults` would excuse',
     nodes: 'Every node',
-    howLong: 'If the control run did not reach its end',
+    howLong: 'If the control run did not reach its end, and on a running cluster, which gets none',
     why: 'Nothing shows that a fault caused it.',
   },
   endFailure: (failure, { control, plan }) =>
-    (control === undefined
-      ? failure.kind !== 'hang' && !plan.isAttached
-      : control.isPartial && isSymptom(failure)) &&
+    (control === undefined && !plan.isAttached
+      ? failure.kind !== 'hang'
+      : (control?.isPartial ?? plan.isAttached) && isSymptom(failure)) &&
     'no control run shows whether it also happens without faults',
 } as const satisfies Excuse;
 
@@ -31,11 +31,11 @@ export const withoutFaults = {
   level: 'warning',
   text: {
     what:
-      'A failure after the quiet time, a call that keeps failing in part, an action that is always ' +
+      'Errors after the quiet time, a call that keeps failing in part or stays slow, an action that is always ' +
       'refused, a property that one node never answers, and a node that lacks writes',
     nodes: 'Every node',
     howLong: 'If the run had no faults, or its control run fails in the same way, before any crash',
-    why: 'Records and sessions expire, caches are stale, and some checks can pass only once.',
+    why: 'Sessions expire, caches are stale, and a system slows down as its data grows.',
   },
   endFailure(failure, run) {
     const isOwnControl =
@@ -116,6 +116,18 @@ export const tooFewCalls = {
 } as const satisfies Excuse;
 
 export const endExcuses = [
+  {
+    id: 'latency-limit',
+    level: 'detail',
+    text: {
+      what: 'A kind of call that stays far slower than in the warm-up',
+      nodes: 'Every node',
+      howLong: 'While its median is within the limit of `--at-most median=DURATION`',
+      why: 'You have said how slow is too slow.',
+    },
+    endFailure: ({ slowdown }, { plan }) =>
+      slowdown && slowdown.ms <= (plan.costLimits?.medianMs ?? 0) && 'it is within the limit of --at-most',
+  },
   unreplicated,
   withoutFaults,
   unclearControl,
@@ -154,18 +166,6 @@ export const endExcuses = [
       // A restart may set a timer back, so the advice leaves a margin.
       return `without faults the work is only late, and done after ${Math.ceil(totalMs / 1000)} s; use --final-timeout ${Math.ceil(totalMs / 30_000)}m`;
     },
-  },
-  {
-    id: 'running-cluster',
-    level: 'warning',
-    text: {
-      what: 'What `without-faults` would excuse',
-      nodes: 'A running cluster',
-      howLong: 'The whole run',
-      why: 'It cannot be started again for a control run.',
-    },
-    endFailure: (failure, { plan }) =>
-      isSymptom(failure) && plan.isAttached && 'a running cluster gets no control run',
   },
   withoutControl,
 ] as const satisfies readonly Excuse[];

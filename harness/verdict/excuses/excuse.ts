@@ -7,6 +7,7 @@ import type { RemarkLevel } from '../../../checkers/remark.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { ExitCondition, JudgedPlan, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
 import type { Loss } from '../laps/lost-services.ts';
+import type { Slowdown } from '../laps/slowdowns.ts';
 import type { Timeline } from '../timeline.ts';
 
 export interface JudgedRun extends RecordedFacts {
@@ -29,17 +30,15 @@ export interface Outage {
   readonly isFollower?: boolean;
   /** Why that position is no longer known, as a clause. */
   readonly unseen?: string | undefined;
-  /** The node is up, and its reads lack only keys that were written once, and that other nodes have. */
-  readonly lacksOnlyOldKeys?: boolean;
-  /** The run was stopped before the recovery timeout. */
+  /** The run did not wait for long enough. */
   readonly isCutShort?: boolean;
 }
 
 /** A call of an action or a property that ended without a result, or whose function never ended. */
 export interface OpenCall {
   readonly step: Step;
-  /** `invalid-reply`: a schema's error. `hanging`: unlike a `running` function, it no longer does anything. */
-  readonly ending: 'outage' | 'error' | 'invalid-reply' | 'running' | 'hanging';
+  /** `hanging`: unlike a `running` function, it no longer does anything. */
+  readonly ending: 'outage' | 'error' | 'running' | 'hanging';
   /** What its node had not yet recovered from, such as `kill` or `the start`. */
   readonly disturbance?: string | undefined;
   /** A later call of the step passed on the same node. */
@@ -48,13 +47,14 @@ export interface OpenCall {
 
 /** Something that is wrong at the end of a run, and that its load or its length may explain. */
 export interface EndFailure extends Pick<Loss, 'rises'> {
-  /** `errors`: some calls fail, or a property does after the quiet time. In an `outage`, unlike a `hang`, all calls get replies. */
-  readonly kind: 'errors' | 'stale' | 'outage' | 'hang' | 'deadline';
+  /** `errors`: some calls fail, or a property no longer completes. In an `outage`, unlike a `hang`, all calls get replies. */
+  readonly kind: 'errors' | 'stale' | 'slow' | 'outage' | 'hang' | 'deadline';
   readonly signature: string;
   /** The share of the calls that get the error, or of the writes that a node lacks. */
   readonly share?: number | undefined;
   /** It is in the laps after the quiet time. */
   readonly isLate?: boolean | undefined;
+  readonly slowdown?: Slowdown | undefined;
   /** For a deadline. */
   readonly wait?: Wait | undefined;
 }

@@ -51,7 +51,7 @@ const exitAt = (seconds: number, more: object = {}): RecordedExit => ({
   node: 'app',
   code: 1,
   signal: null,
-  lastWords: 'giving up',
+  lastWords: 'giving up: connect ECONNREFUSED 10.0.0.2:5432',
   stage: 'operations',
   at: seconds * 1e9,
   uses: ['db'],
@@ -85,6 +85,17 @@ describe('a supervised process', () => {
       'idle-connection',
       'crash',
     ]);
+  });
+
+  it('may not pass if it gives up later without saying why', () => {
+    const exits = [exitAt(90, { lastWords: 'giving up' })];
+    expect(excuseExit(exits[0] as RecordedExit, runOf(killed('db', 10, 20), { exits }).run)).toMatchObject({
+      id: 'unexplained-exit',
+      effect: 'stall',
+    });
+    expect(
+      rulings(killed('db', 10, 20), [exitAt(90, { lastWords: 'giving up', hasListedOutage: true })]),
+    ).toEqual(['idle-connection']);
   });
 
   it('may give up for as long as its service is seen to be down', () => {
@@ -145,12 +156,28 @@ const excusedExits: [string, object][] = [
   ['damaged-data', { ...alone, ...abort, conditions: ['damaged'] }],
   ['removed', { ...alone, conditions: ['removed'] }],
   ['joining', { ...alone, conditions: ['removed', 'joining'], downServices: ['db'] }],
-  ['stopping', { ...alone, ...abort, isRequested: true }],
+  ['stopping', { ...alone, ...uncaught, isRequested: true }],
   ['stopping', { stage: 'shutdown' }],
   ['startup', { ...uncaught, stage: 'startup' }],
   ['job', { ...alone, code: 0, mayBeJob: true }],
-  ['orchestrator', { ...alone, restartedBy: 'always' }],
 ];
+
+it.each<[string, Call[], object, string]>([
+  [
+    'is stopped during its pause',
+    [[1, 'pause', on('app', { now: 'paused' })]],
+    { code: 137 },
+    'orchestrator',
+  ],
+  ['is stopped without a fault', [], { code: 143 }, 'unexplained-exit'],
+  ['ends on a host without a word', [], { code: null, lastWords: '' }, 'unexplained-exit'],
+  ['gives up while its service is down', killed('db', 1), {}, 'service-down'],
+  ['gives up without a fault', [], {}, 'crash'],
+  ['fails an assertion during a fault', killed('db', 1), abort, 'crash'],
+  ['fails an assertion on a host', [], { ...abort, signal: null }, 'crash'],
+])('a node of a running cluster that %s', (_, calls, facts, ruling) => {
+  expect(rulings(calls, [exitAt(2, { ...alone, restartedBy: 'always', ...facts })])).toEqual([ruling]);
+});
 
 it.each(excusedExits)('%s excuses %j, but no memory fault, and nothing with --strict-exits', (id, facts) => {
   expect(rulings([], [exitAt(1, facts)])).toEqual([id]);
@@ -162,6 +189,7 @@ it.each<[string, Call[], object]>([
   ['an abort under a restart policy', killed('db', 1), abort],
   ['an uncaught error that is no outage', killed('db', 1), uncaught],
   ['giving up without a restart policy', killed('db', 1), alone],
+  ['a failed assertion after SIGTERM', [], { ...abort, isRequested: true }],
   ['an abort during startup', [], { ...abort, stage: 'startup' }],
   ['an abort of a removed node', [], { ...alone, ...abort, conditions: ['removed'] }],
   [
@@ -285,8 +313,7 @@ describe('the limits of an excuse', () => {
   });
 
   it.each([
-    ['error', 'unrecognized-error'],
-    ['invalid-reply', 'unrecognized-error'],
+    ['error', undefined],
     ['hanging', 'hanging-call'],
     ['running', undefined],
   ] as const)('a disturbed call that ends as %s', (ending, id) => {

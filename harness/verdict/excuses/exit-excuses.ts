@@ -1,7 +1,13 @@
 // The rows of the table of excuses for a process that exits.
 
 import { exceptionOf } from '../../core/crash-logs/crash-site.ts';
-import { exitKind, hasGivenUp } from '../../core/crash-logs/exit-kind.ts';
+import {
+  blamesOutage,
+  exitKind,
+  hasFailedAssertion,
+  hasGivenUp,
+  mayBeRequested,
+} from '../../core/crash-logs/exit-kind.ts';
 import { failingDiskFaults } from '../../facts/disk-faults.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { type Excuse, has } from './excuse.ts';
@@ -14,7 +20,11 @@ import {
 } from './service-outages.ts';
 
 const restarted = 'and its restart policy started it again';
-const isRetried = (exit: RecordedExit): boolean => exit.isSupervised === true && hasGivenUp(exit);
+const hasRestartPolicy = ({ isSupervised, restartedBy }: RecordedExit): boolean =>
+  isSupervised === true || restartedBy !== undefined;
+const isRetried = (exit: RecordedExit): boolean => hasRestartPolicy(exit) && hasGivenUp(exit);
+const mayBeStoppedByOthers = (exit: RecordedExit): boolean =>
+  exit.restartedBy !== undefined && mayBeRequested(exit);
 
 export const isCompletion = ({ mayBeJob, code }: RecordedExit): boolean => mayBeJob === true && code === 0;
 
@@ -32,11 +42,9 @@ export const afterDiskFault = {
   level: 'detail',
   effect: 'valid',
   text: {
-    what: 'Any exit, forbidden log lines, and assertions that it had not failed before',
+    what: 'Any exit, and forbidden log lines',
     nodes: 'A node whose disk has failed a call',
-    howLong:
-      'Exits: until the heal, or for the life of the process that got the error. Assertions: until the ' +
-      'heal. Lines: from then on.',
+    howLong: 'Exits: until the heal, or for the life of the process that got the error. Lines: from then on.',
     why: 'A store may stop on purpose after an I/O error.',
   },
   exit: (exit) => hadDiskError(exit) && 'a store may stop after an I/O error',
@@ -93,7 +101,7 @@ export const exitExcuses = [
     id: 'stopping',
     level: 'detail',
     text: {
-      what: 'Any exit after SIGTERM, and giving up under a restart policy while the cluster stops',
+      what: 'Any exit after SIGTERM but a failed assertion, and giving up under a restart policy while the cluster stops',
       nodes: 'A node that is being stopped',
       howLong: 'Until it has stopped',
       why:
@@ -101,7 +109,9 @@ export const exitExcuses = [
         'shutdown are not listed.',
     },
     exit: (exit) =>
-      (exit.isRequested === true || (exit.stage === 'shutdown' && isRetried(exit))) && 'it was being stopped',
+      (exit.isRequested === true || (exit.stage === 'shutdown' && isRetried(exit))) &&
+      !hasFailedAssertion(exit) &&
+      'it was being stopped',
   },
   {
     id: 'startup',
@@ -138,14 +148,14 @@ export const exitExcuses = [
     id: 'idle-connection',
     level: 'detail',
     text: {
-      what: 'Giving up once more',
+      what: 'Giving up once more, with an outage error',
       nodes: 'The same nodes',
       howLong: 'At any later time',
       why: 'An idle connection fails only when it is next used.',
     },
     exit(exit, run) {
-      const outage = isRetried(exit) && unnoticedOutage(exit, run);
-      return outage && `it may only then have noticed ${outageText(outage)}, ${restarted}`;
+      const outage = isRetried(exit) && blamesOutage(exit) && unnoticedOutage(exit, run);
+      return outage && `it only then noticed ${outageText(outage)}, ${restarted}`;
     },
   },
   {
@@ -198,12 +208,36 @@ export const exitExcuses = [
     id: 'orchestrator',
     level: 'detail',
     text: {
-      what: 'Any exit',
-      nodes: 'A node of a running cluster that other tooling restarts',
-      howLong: 'The whole run',
-      why: 'That tooling may stop it for reasons of its own, such as a failed probe.',
+      what: 'Stopping without an error',
+      nodes:
+        'A node of a running cluster that other tooling restarts, if a fault hit it or a service that it uses',
+      howLong: `Until ${graceSeconds} s after that fault`,
+      why: 'That tooling stops a node that fails its probes.',
     },
-    exit: ({ restartedBy }) =>
-      restartedBy !== undefined && `other tooling restarts it, with the policy "${restartedBy}"`,
+    exit(exit, run) {
+      const hit = [exit.node, ...(exit.uses ?? [])];
+      const outage = mayBeStoppedByOthers(exit) && currentOutage(exit, outagesBefore(exit, run, hit));
+      return outage && `other tooling restarted it during ${outageText(outage)}`;
+    },
+  },
+  {
+    id: 'unexplained-exit',
+    level: 'detail',
+    effect: 'stall',
+    text: {
+      what: 'What `idle-connection` or `orchestrator` would excuse',
+      nodes: 'The same nodes',
+      howLong: 'If its log ends without an outage error, or no fault was active',
+      why: 'It may have crashed, or may have had a reason to stop.',
+    },
+    exit(exit, run) {
+      if (mayBeStoppedByOthers(exit))
+        return 'other tooling may have stopped it; look at its events, such as a failed probe or a memory limit';
+      const outage = isRetried(exit) && unnoticedOutage(exit, run);
+      return (
+        outage &&
+        `it may only then have noticed ${outageText(outage)}; if its last line says so, add that to outageErrors`
+      );
+    },
   },
 ] as const satisfies readonly Excuse[];

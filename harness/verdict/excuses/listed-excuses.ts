@@ -14,31 +14,6 @@ export const slowShutdown = {
   },
 } as const satisfies Excuse;
 
-export const slowLap = {
-  id: 'slow-lap',
-  level: 'warning',
-  effect: 'valid',
-  text: {
-    what: 'A kind of call that stays far slower than in the warm-up',
-    nodes: 'Every node',
-    howLong: 'The whole run, unless it exceeds a latency limit of `--at-most` or a gate’s `maxRecoveryMs`',
-    why: 'Only you know how slow is too slow.',
-  },
-} as const satisfies Excuse;
-
-export const slowUnderLoad = {
-  id: 'slow-under-load',
-  level: 'detail',
-  effect: 'valid',
-  text: {
-    what: 'What `slow-lap` covers, whatever your limits',
-    nodes: 'Every node',
-    howLong:
-      'Unless a complete control run is far faster. After an incomplete one, a missed latency limit is unknown.',
-    why: 'A system may slow down as its data grows.',
-  },
-} as const satisfies Excuse;
-
 export const idleReplica = {
   id: 'idle-replica',
   level: 'detail',
@@ -57,9 +32,9 @@ export const uncheckedFollower = {
   effect: 'valid',
   text: {
     what: 'A node that was not seen to catch up',
-    nodes: 'A node whose position in the log is no longer shown or recorded',
+    nodes: 'A node without `status`, if the recording of Raft’s messages ended early',
     howLong: 'After the last heal, unless `unseen-follower` covers it',
-    why: 'Nothing shows that it stayed behind.',
+    why: 'The run could not look, and its final reads still check the node.',
   },
 } as const satisfies Excuse;
 
@@ -69,7 +44,7 @@ export const loggedException = {
     exception?.kind === 'bug' || exception?.kind === 'dead-thread' ? 'warning' : 'detail',
   effect: 'valid',
   text: {
-    what: 'A logged exception',
+    what: 'A logged exception, other than a failed assertion',
     nodes: 'Every node',
     howLong:
       'The whole run. It is listed if it first appears after a fault, and still occurs after the last heal.',
@@ -84,60 +59,57 @@ export const unknownLeader = {
   text: {
     what: 'A fault for the leader that only hit random nodes',
     nodes: 'A system without `leads`, if nothing else showed its leader at any time',
-    howLong: 'The whole run',
+    howLong: 'The whole run, unless you have named that target',
     why: 'The system may have no leader.',
   },
 } as const satisfies Excuse;
 
-/** What the adapter declares is no warning. */
-const unlessFixedPrimary: Excuse['level'] = ({ reason }) =>
-  reason.includes('fixedPrimary: true') ? 'detail' : 'warning';
-
 export const noFailover = {
   id: 'no-failover',
-  level: unlessFixedPrimary,
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A test with partitions that has not been through a failover',
-    nodes: 'A system of three or more nodes, without `leaderless: true`',
-    howLong: 'The whole run. In a gate or a campaign, one run with a failover is enough.',
-    why: 'The system may have a fixed primary.',
+    nodes: 'A system of three or more nodes, without `leaderless: true` or `fixedPrimary: true`',
+    howLong:
+      'Unless the first failover ran out of time. In a gate or a campaign, one run with a failover is enough.',
+    why: 'No partition cut off a known leader for long, or that leader kept serving.',
   },
 } as const satisfies Excuse;
 
 export const majorityOutage = {
   id: 'majority-outage',
-  level: unlessFixedPrimary,
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'A healthy majority that serves nothing',
-    nodes: 'A system without `availableWithMajority: true`',
+    nodes: 'A system with `fixedPrimary: true` or `availableWithMajority: false`',
     howLong: 'Until the last heal',
-    why: 'A system may need one particular node, or all of them.',
+    why: 'You have declared that it needs one particular node, or all of them.',
   },
 } as const satisfies Excuse;
 
-export const controlViolation = {
-  id: 'control-violation',
-  level: 'warning',
-  effect: 'valid',
+export const undeclaredMajority = {
+  id: 'undeclared-majority',
+  level: 'detail',
+  effect: 'stall',
   text: {
-    what: 'A failure in the control run, other than a wrong result',
-    nodes: 'Every node',
-    howLong: 'The whole run. A control run with a violation is saved as `control/`.',
-    why: 'It happened in another run, which has a verdict of its own.',
+    what: 'A healthy majority that serves nothing',
+    nodes: 'A system that declares neither `fixedPrimary` nor `availableWithMajority`',
+    howLong: 'Until the last heal',
+    why: 'It may need one particular node, or may have failed to replace it.',
   },
 } as const satisfies Excuse;
 
-export const unreadKeys = {
+export const unreadDeletes = {
   id: 'unread-keys',
   level: 'warning',
   effect: 'valid',
   text: {
-    what: 'Keys that were written once or deleted, and were refused, left out by a fault schedule or not read back',
+    what: 'A run in which no deleted key was read',
     nodes: 'Every node',
-    howLong: 'The end of the run',
-    why: 'A store may limit its keys, or be too slow to serve them all within `--final-timeout`.',
+    howLong: 'The whole run',
+    why: 'A short run may not get to a delete.',
   },
 } as const satisfies Excuse;
 
@@ -287,18 +259,6 @@ export const unaimedFault = {
   },
 } as const satisfies Excuse;
 
-export const unconnectedProgram = {
-  id: 'unconnected-program',
-  level: 'warning',
-  effect: 'valid',
-  text: {
-    what: 'A test program that passes without a connection to a node, or whose address Faultline cannot follow',
-    nodes: 'Every node',
-    howLong: 'The whole run, unless no action uses the nodes',
-    why: 'A program may check only what the actions have collected.',
-  },
-} as const satisfies Excuse;
-
 export const unreadSetting = {
   id: 'unread-setting',
   level: 'warning',
@@ -331,7 +291,7 @@ export const gapExcuses: readonly Excuse[] = [
   noFailover,
   unshownReplication,
   unaimedFault,
-  unreadKeys,
+  unreadDeletes,
   uncheckedLargeValues,
   uncheckedFollower,
   recurringExits,
@@ -345,20 +305,18 @@ export const gapExcuses: readonly Excuse[] = [
 
 export const listedExcuses = [
   slowShutdown,
-  slowLap,
-  slowUnderLoad,
   idleReplica,
   loggedException,
   unknownLeader,
-  unreadKeys,
+  unreadDeletes,
   uncheckedLargeValues,
   uncheckedFollower,
   recurringExits,
   turnedOff,
-  controlViolation,
   noFailover,
   unshownReplication,
   majorityOutage,
+  undeclaredMajority,
   unaimedFault,
   undeclaredRaft,
   staleTerm,
@@ -367,7 +325,6 @@ export const listedExcuses = [
   unreadRaft,
   raftDoubt,
   absentKeyError,
-  unconnectedProgram,
   unreadSetting,
   tolerated,
 ] as const;

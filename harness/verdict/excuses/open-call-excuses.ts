@@ -18,23 +18,28 @@ export const openCallExcuses = [
     openCall: ({ ending }) => ending === 'outage' && 'a system may fail some calls',
   },
   {
-    id: 'unrecognized-error',
-    level: 'warning',
+    id: 'failed-program',
+    level: 'detail',
     text: {
-      what: 'An unrecognized error of an action or a property',
+      what: 'A failure of a test program that does not match its `violation`',
       nodes: 'Every node',
-      howLong:
-        `From the start, a fault, an exit or the quiet time until ${minHealthyActions} actions in a row ` +
-        'have then succeeded on the node. For an `eventually` property, also until it holds. For an ' +
-        'action, at any time, unless a schema threw it.',
-      why: 'Clients report outages and refusals in words of their own.',
+      howLong: `From the start, a fault, an exit or the quiet time until ${minHealthyActions} actions in a row have then succeeded on the node`,
+      why: 'You have said which failures are violations, and most programs fail when their server is down.',
     },
-    openCall({ step, ending, disturbance, passedLater }) {
-      if (ending !== 'error' && ending !== 'invalid-reply') return false;
-      if (disturbance !== undefined) return `it may be an outage that followed from ${disturbance}`;
-      if (step.kind === 'eventually') return passedLater === true && 'the property held later';
-      return step.kind === 'action' && ending === 'error' && 'the system may refuse an action';
+    openCall: ({ step, ending, disturbance }) =>
+      step.isCommand && ending === 'error' && disturbance && `it followed from ${disturbance}`,
+  },
+  {
+    id: 'held-later',
+    level: 'detail',
+    text: {
+      what: 'An unrecognized error of an `eventually` property',
+      nodes: 'Every node',
+      howLong: 'Until the property holds on that node',
+      why: 'Such a property may fail in any way before it holds.',
     },
+    openCall: ({ step, passedLater }) =>
+      step.kind === 'eventually' && passedLater && 'the property held later',
   },
   {
     id: 'hanging-call',

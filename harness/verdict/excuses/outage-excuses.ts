@@ -136,13 +136,15 @@ export const disturbedFollower = {
   level: 'detail',
   text: {
     what: 'A position in the log that stays behind',
-    nodes: 'A node that serves no stale reads, and that one of the rows from `allowed` to `clock` covers',
+    nodes:
+      'A node that serves no stale reads, and that one of the rows from `allowed` to `known-crash` covers',
     howLong: 'As long as that row says',
-    why: 'The cluster serves without it, and it may need an operator.',
+    why: 'The cluster serves without it, and you have asked for or accepted what keeps it behind.',
   },
   outage(outage, run) {
     if (outage.isFollower !== true) return false;
-    return faultExcuses.map((row) => row.outage?.(outage, run)).find((reason) => typeof reason === 'string');
+    const declared = faultExcuses.filter(({ effect }) => effect !== 'stall');
+    return declared.map((row) => row.outage?.(outage, run)).find((reason) => typeof reason === 'string');
   },
 } as const satisfies Excuse;
 
@@ -161,21 +163,6 @@ export const readOnlyUntilRestart = {
 export const outageExcuses = [
   readOnlyUntilRestart,
   disturbedFollower,
-  {
-    id: 'slow-repair',
-    level: 'detail',
-    text: {
-      what: 'A position in the log that stays behind, or missing keys that were written once',
-      nodes: 'Every node outside of the simulator, without `raft: true`, if another node has the data',
-      howLong: 'The whole run',
-      why: 'It may be repaired on a timer that a test in real time cannot wait for.',
-    },
-    outage: ({ isFollower, lacksOnlyOldKeys }, { plan }) =>
-      (isFollower === true || lacksOnlyOldKeys === true) &&
-      !traitsOf(plan.environment).hasVirtualTime &&
-      plan.declaresRaft !== true &&
-      'it may be repaired on a slow timer; --env sim can wait for that',
-  },
   {
     id: 'unseen-follower',
     level: 'detail',
@@ -210,11 +197,11 @@ export const outageExcuses = [
     level: 'detail',
     effect: 'stall',
     text: {
-      what: 'Accepting no write',
-      nodes: 'A cluster whose run was stopped, as by a trial’s CPU limit',
-      howLong: 'Until the recovery timeout',
+      what: 'Accepting no write, and failing the final reads of a key',
+      nodes: 'A cluster whose run was stopped, as by a trial’s CPU limit, or had a short `--final-timeout`',
+      howLong: 'Writes: until the recovery timeout. Reads: for 20 s.',
       why: 'It might still have recovered.',
     },
-    outage: ({ isCutShort }) => isCutShort === true && 'the run was stopped before the recovery timeout',
+    outage: ({ isCutShort }) => isCutShort === true && 'the run ended before the store had used up its time',
   },
 ] as const satisfies readonly Excuse[];

@@ -248,7 +248,7 @@ it.each([
     ['b', 'w', '+', onB],
   ];
   const { slowdowns } = shortfallOfTransactions(writes(usualMs), writes(ms));
-  expect(slowdowns).toEqual(isSlow ? [{ f: 'txn', usualMs, ms }] : []);
+  expect(slowdowns).toMatchObject(isSlow ? [{ f: 'txn', usualMs, ms }] : []);
 });
 
 it.each([

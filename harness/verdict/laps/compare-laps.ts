@@ -26,6 +26,8 @@ export interface Shortfall {
   /** A node has not yet got a kind of call that it served before. */
   readonly isIncomplete: boolean;
   readonly slowdowns: readonly Slowdown[];
+  /** Those that all laps together have too. A single lap may be slow by chance. */
+  readonly lastingSlowdowns: readonly Slowdown[];
 }
 
 /** The last write, if none in the lap succeeded. A lap without a write is judged by the last one before it. */
@@ -60,14 +62,22 @@ export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Sho
     !lap.gone.includes(node) && plan.lapCalls?.includes(f) === true;
   // A property may read all the data, which grows.
   const properties = plan.checker?.checker === actions ? plan.reads : [];
-  const timed = healed.filter((op) => op.index >= lap.from && isCompared(op) && !properties?.includes(op.f));
+  const timed = healed.filter((op) => isCompared(op) && !properties?.includes(op.f));
+  const slowdownsFrom = (from: number): readonly Slowdown[] =>
+    slowdownsOf(
+      before,
+      timed.filter(({ index }) => index >= from),
+    );
+  const slowdowns = slowdownsFrom(lap.from);
+  const inAllLaps = slowdowns.length === 0 ? [] : slowdownsFrom(timeline.lapStarts(lap)[0] ?? lap.from);
   const sampleStart = timeline.lapStarts(lap).at(-(lap.sampledLaps ?? 0)) ?? 0;
   return {
     series,
     weighing,
     lost: lossesOf(weighing, calls, { ...lap, from: sampleStart }, plan),
     isIncomplete: awaitsCalls(before, healed, isCompared),
-    slowdowns: slowdownsOf(before, timed),
+    slowdowns,
+    lastingSlowdowns: slowdowns.filter(({ f }) => inAllLaps.some((each) => each.f === f)),
   };
 }
 

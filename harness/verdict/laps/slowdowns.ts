@@ -1,7 +1,5 @@
 // Finds the kinds of calls that a closing lap answers far more slowly than the warm-up did.
 
-import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
-import type { History } from '../../../checkers/history/history.ts';
 import { quantiles } from '../../../checkers/quantiles.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
@@ -14,6 +12,8 @@ const allowed = { factor: 5, extraMs: 100 };
 
 /** The medians are those of the slowest node, which need not be the same one. */
 export type Slowdown = {
+  /** The slowest node in the lap. */
+  readonly node: string;
   readonly f: string;
   readonly usualMs: number;
   readonly ms: number;
@@ -23,28 +23,22 @@ export function slowdownsOf(before: readonly Ended[], lap: readonly Ended[]): re
   const usual = groupBy(before.filter(isAnswer), kindOfCall);
   const slowdowns: Slowdown[] = [];
   for (const [kind, calls] of groupBy(lap.filter(isAnswer), kindOfCall)) {
-    const usualMs = slowestMedianMs(usual.get(kind) ?? []);
-    const ms = slowestMedianMs(calls);
-    if (usualMs === undefined || ms === undefined || !isFarSlower(ms, usualMs)) continue;
-    slowdowns.push({ f: (calls[0] as Ended).f, usualMs: Math.round(usualMs), ms: Math.round(ms) });
+    const [usualMs, slowest] = [slowestNode(usual.get(kind) ?? [])?.ms, slowestNode(calls)];
+    if (usualMs === undefined || slowest === undefined || !isFarSlower(slowest.ms, usualMs)) continue;
+    const { f } = calls[0] as Ended;
+    slowdowns.push({ node: slowest.node, f, usualMs: Math.round(usualMs), ms: Math.round(slowest.ms) });
   }
   return slowdowns;
 }
 
-function slowestMedianMs(calls: readonly Ended[]): number | undefined {
-  const medians: number[] = [];
-  for (const own of groupBy(calls, ({ node }) => node).values()) {
+/** By its median latency. */
+function slowestNode(calls: readonly Ended[]): Pick<Slowdown, 'node' | 'ms'> | undefined {
+  const medians = [...groupBy(calls, ({ node }) => node)].map(([node, own]) => {
     const times = own.map(({ nanos }) => nanos / nanosPerMs);
-    medians.push(...quantiles(times, [0.5]));
-  }
-  return medians.length === 0 ? undefined : Math.max(...medians);
-}
-
-/** Those that the run recorded, because they lasted until its recovery timeout. */
-export function lastingSlowdowns(history: History): readonly Slowdown[] {
-  const recorded = faultCalls(history).findLast(({ outcome }) => outcome.evidence.slowdowns !== undefined);
-  const slowdowns = recorded?.outcome.evidence.slowdowns ?? [];
-  return slowdowns.map(({ f = '', usualMs = 0, ms = 0 }) => ({ f, usualMs, ms }));
+    const [ms = 0] = quantiles(times, [0.5]);
+    return { node, ms };
+  });
+  return medians.toSorted((a, b) => b.ms - a.ms)[0];
 }
 
 /** A system may slow down as its data grows, which is no failure to recover. */

@@ -16,7 +16,7 @@ export function evictionAdvice(plan: PlanSummary, found: readonly Counterexample
 }
 
 /** A full store still serves its old keys, and refuses the added ones this often in a row. */
-const minRefusals = 10;
+export const minRefusals = 10;
 
 export function quotaAdvice(history: History): readonly string[] {
   const outcomes = addedWriteOutcomes(history);
@@ -26,7 +26,7 @@ export function quotaAdvice(history: History): readonly string[] {
 
 export function refusesAddedKeys(history: History): boolean {
   const outcomes = addedWriteOutcomes(history);
-  return outcomes.length > 0 && !outcomes.includes('ok');
+  return outcomes.length >= minRefusals && !outcomes.includes('ok');
 }
 
 function addedWriteOutcomes(history: History): readonly string[] {

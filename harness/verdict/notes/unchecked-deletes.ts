@@ -5,7 +5,7 @@ import { countDeletes, type DeleteCounts } from '../../../checkers/objects/regis
 import { plural } from '../../../checkers/plural.ts';
 import { adds } from '../../facts/additions.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { unreadKeys } from '../excuses/listed-excuses.ts';
+import { unreadDeletes } from '../excuses/listed-excuses.ts';
 import { excusedEvent } from '../judgement.ts';
 
 export function uncheckedDeletes({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {
@@ -15,7 +15,7 @@ export function uncheckedDeletes({ plan, timeline, isPartial }: JudgedRun): read
 }
 
 function unchecked(reason: string): readonly ExcusedEvent[] {
-  return excusedEvent('deletes', 'deletes were not checked', { ...unreadKeys, reason });
+  return excusedEvent('deletes', 'deletes were not checked', { ...unreadDeletes, reason });
 }
 
 function reasonOf({ attempted, acknowledged }: DeleteCounts): string {

@@ -1,24 +1,41 @@
 // Names the nodes that were seen neither to catch up nor to stay behind, and says what would show it.
 
+import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { UncheckedFollower } from '../../facts/recorded-facts.ts';
+import { nodeGoal } from '../checks/recovery.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { uncheckedFollower } from '../excuses/listed-excuses.ts';
 import { disturbedFollower } from '../excuses/outage-excuses.ts';
 import { excusedEvent } from '../judgement.ts';
 
-/** `behindAtEnd`: the nodes that never caught up, which is reported by itself. */
-export function uncheckedFollowers(run: JudgedRun, behindAtEnd: readonly string[]): readonly ExcusedEvent[] {
+/**
+ * `behindAtEnd`: the nodes that never caught up, which is reported by itself. A recording that ended early is a gap in the test, and
+ * holds nothing against a node.
+ */
+export function uncheckedFollowers(
+  run: JudgedRun,
+  behindAtEnd: readonly string[],
+): { readonly items: readonly CountedItem[]; readonly events: readonly ExcusedEvent[] } {
   const open = (run.uncheckedFollowers ?? []).filter(
     ({ node }) => mustCatchUp(node, run) && !behindAtEnd.includes(node),
   );
-  return [...groupBy(open, reasonOf)].flatMap(([reason, followers]) => {
+  const unrecorded = open.filter(({ cutOffReason }) => cutOffReason !== undefined);
+  const items = open.filter((each) => !unrecorded.includes(each)).map(itemOf);
+  const events = [...groupBy(unrecorded, reasonOf)].flatMap(([reason, followers]) => {
     const nodes = run.plan.nodes.filter((name) => followers.some(({ node }) => node === name));
     const subject = `whether ${list(nodes)} caught up after the last heal`;
     return excusedEvent(subject, `nothing shows ${subject}`, { ...uncheckedFollower, reason });
   });
+  return { items, events };
+}
+
+/** It is bad luck if the last message to a node is an unreadable snapshot, but not if the node no longer knows its index. */
+function itemOf(follower: UncheckedFollower): CountedItem {
+  const detail = `nothing shows whether ${follower.node} caught up after the last heal: ${reasonOf(follower)}`;
+  return notShown(nodeGoal(follower.node), detail, follower.source === 'status' ? 'stall' : undefined);
 }
 
 /** No check is missing where a lag would be excused anyway. */

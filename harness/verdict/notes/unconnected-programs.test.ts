@@ -11,8 +11,8 @@ it('names only the programs whose pass needed no node, or may not have', () => {
     ]),
   );
   const steps = Object.keys(results).map((name) => ({ name, kind: 'always', isCommand: true }) as const);
-  expect(unconnectedPrograms(history, steps).map(({ excuse, sentence }) => [excuse, sentence])).toEqual([
-    ['unconnected-program', 'the property "idle" passed without connecting to any node'],
-    ['unconnected-program', 'the property "hidden" passed, but may not have connected to any node'],
+  expect(unconnectedPrograms(history, steps)).toMatchObject([
+    { status: 'not-shown', detail: expect.stringContaining('"idle" passed without connecting to any node') },
+    { status: 'not-shown', detail: expect.stringContaining('"hidden" passed, but may not have connected') },
   ]);
 });

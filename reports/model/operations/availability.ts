@@ -6,7 +6,6 @@ import { firstIndex } from '../../../checkers/first-index.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { countedCalls } from '../../../harness/verdict/checks/counted-calls.ts';
-import { slowLap } from '../../../harness/verdict/excuses/listed-excuses.ts';
 import { type ShadedSpan, shadedSpans } from '../faults/fault-history.ts';
 import type { RunFacts } from './run-facts.ts';
 
@@ -132,17 +131,14 @@ export interface RunAvailability {
   readonly longestRecoveryMs?: number;
 }
 
-export function runAvailability({ history, plan, result }: TestRun, facts: RunFacts): RunAvailability {
+export function runAvailability({ history, plan }: TestRun, facts: RunFacts): RunAvailability {
   const answers = answerTimes(history, facts);
   const spans = shadedSpans(history, plan.faults);
-  const isSlowAtEnd = (result.excused ?? []).some(({ excuse }) => excuse === slowLap.id);
   const ownFaultsFrom = firstFailoverOf(history)?.to ?? 0;
   const recoveries = faultImpacts(answers, spans, facts.end).flatMap(({ span, before, recovered }) => {
     if (!span.isHealed || before === undefined) return [];
     const next = Math.min(facts.end, ...spans.filter(({ from }) => from >= span.to).map(({ from }) => from));
-    // A system that stays slow may still keep up with a low rate, but it has not recovered from the last fault.
-    const staysSlow = isSlowAtEnd && next === facts.end;
-    const nanos = (staysSlow ? undefined : recovered) ?? next - span.to;
+    const nanos = recovered ?? next - span.to;
     return span.to <= ownFaultsFrom && nanos <= failoverGraceNanos ? [] : [nanos];
   });
   const calls = countedCalls(history, [...facts.invocations]);

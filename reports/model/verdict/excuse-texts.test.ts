@@ -12,6 +12,6 @@ it("a run's page has the limits of the excuses that it used, without Markdown", 
   }));
   const rows = tableRows(excusedSection(events).body()?.markup ?? '', 'Excuses');
   expect(rows.map((row) => Object.values(row).slice(0, 3))).toEqual([
-    ['logged-exception', 'A logged exception', 'Every node'],
+    ['logged-exception', 'A logged exception, other than a failed assertion', 'Every node'],
   ]);
 });

@@ -4,8 +4,9 @@
 //
 // `db` keeps the data, `app` forwards to UPSTREAM, `job` empties UPSTREAM and exits, `worker` calls it now and then, and any other
 // role only listens. A bug that fires, or a habit that shows, creates a file with its name in the directory WITNESS.
-// Requests are lines: `r KEY`, `w KEY VALUE`, `j job ID` to add a job, `d job` to list the jobs that are done, `s KEY COUNT` to list
-// a key's values among the first records, `n records` to count them, `x all` to empty the store, and `l self` to leave the cluster.
+// Requests are lines: `r KEY`, `w KEY VALUE`, `c KEY VALUE EXPECTED`, `j job ID` to add a job, `d job` to list the jobs that are
+// done, `s KEY COUNT` to list a key's values among the first records, `n records` to count them, `x all` to empty the store, and
+// `l self` to leave the cluster.
 
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -22,7 +23,7 @@
 
 enum { MAX_RECORDS = 1 << 14, MAX_SOCKETS = 900, LINE = 1 << 16, JOB_MS = 500, IDLE_MS = 8000 };
 enum { SLOW_JOB_MS = 1500, LATE_MS = 60000, BATCH_MS = 300000, QUOTA = 100, REPLAY_MS = 400, REQUEST_MS = 5 };
-enum { REPAIR_MS = 900000, WRITES_PER_SECOND = 6, MAX_BURST = 14 };
+enum { REPAIR_MS = 900000, WRITES_PER_SECOND = 6, MAX_BURST = 14, SLOW_CALL_MS = 200, MAX_WRONG_REFUSALS = 5 };
 
 /** Large, so that a full disk soon refuses one. */
 typedef struct {
@@ -31,7 +32,7 @@ typedef struct {
 } Record;
 
 static Record records[MAX_RECORDS];
-static int recordCount, logFile, requests, upstream = -1;
+static int recordCount, recoveredCount, logFile, requests, upstream = -1;
 static const char *role, *switches, *witness, *data, *upstreamAddress;
 static bool isRestart, isHung;
 static long lastDueMs, lastWriteMs, startMs, startWallMs;
@@ -109,6 +110,8 @@ static bool readLine(int s, char *line) {
 #define UNCAUGHT(error) \
   "/srv/app.js:12\n    throw error;\n    ^\n\n" error "\n    at onReply (/srv/app.js:12:5)\n\nNode.js v22.11.0\n"
 
+#define CAUGHT_ASSERTION "AssertionError [ERR_ASSERTION]: the cache is stale\n    at lookUp (/srv/db.js:31:3)\n"
+
 static void onLostDatabase(void) {
   if (is("worker")) exitIf("idle-worker", UNCAUGHT("Error: read ECONNRESET"), 1);
   if (!is("app")) return;
@@ -148,7 +151,7 @@ static void relay(const char *request, char *reply) {
   const bool isBroken = isRestart && has("second-replica");
   if (request[0] == 'l') exitIf("exits-on-removal", "this member was removed\n", 1);
   if (request[0] == 'l') strcpy(reply, "null\n");
-  else if (strchr("wj", request[0]) != NULL && fires("fixed-primary")) strcpy(reply, "!not the primary\n");
+  else if (strchr("wcj", request[0]) != NULL && fires("fixed-primary")) strcpy(reply, "!not the primary\n");
   else if (request[0] == 'j' && isBroken && fires("replica-refuses-jobs")) strcpy(reply, "!HTTP 503\n");
   else if (request[0] == 's' && has("second-replica")) readReplica(request, reply);
   else forward(request, reply);
@@ -167,6 +170,8 @@ static void misbehave(void) {
   if (has("noisy-logs") && requests % 5 == 0) fprintf(stderr, "warning: no error in request %d\n", requests);
   if (requests < 25 && fires("floods-log")) fputs("ERROR metrics are not configured\n", stderr);
   if (requests == 25 && fires("forbidden-line")) fputs("ERROR checksum mismatch\n", stderr);
+  if (requests == 25 && fires("logs-assertion")) fputs(CAUGHT_ASSERTION, stderr);
+  if (isRestart && fires("stays-slow")) usleep(1000 * SLOW_CALL_MS);
   if (requests == 30 && has("crashes") && mark(data, "crashed")) exitIf("crashes", "panic: the index is damaged\n", 2);
   if (isRestart && (fires("hangs") || (requests > 6 && fires("hangs-later")))) isHung = true;
   if (has("hangs-on-clock") && clockJumped()) isHung = mark(data, "hung") && fires("hangs-on-clock");
@@ -187,8 +192,9 @@ static bool save(const Record *record, bool isJob) {
 
 static void listDoneJobs(char *reply) {
   const long now = nowMs(CLOCK_REALTIME);
+  const bool hasForgotten = nowMs(CLOCK_MONOTONIC) - lastWriteMs > LATE_MS && lastWriteMs != 0 && fires("forgets-old-jobs");
   int size = sprintf(reply, "[0");
-  for (int i = 0; i < recordCount; i++)
+  for (int i = 0; i < recordCount && !hasForgotten; i++)
     if (strcmp(records[i].key, "job") == 0 && records[i].dueMs <= now)
       size += sprintf(reply + size, ",%ld", records[i].value);
   strcpy(reply + size, "]\n");
@@ -252,24 +258,45 @@ static const char *refusal(void) {
   return isRestart && oneIn(3) && fires("fails-in-part") ? "!HTTP 500\n" : NULL;
 }
 
+/** The index of the key's latest record, or -1. */
+static int find(const char *key) {
+  int i = recordCount - 1;
+  while (i >= 0 && strcmp(records[i].key, key) != 0) i--;
+  return i;
+}
+
+static void readKey(const char *key, char *reply) {
+  const int i = find(key);
+  if (i < 0) return;
+  if (i < recoveredCount && fires("destroys-values")) strcpy(reply, "!checksum mismatch\n");
+  else sprintf(reply, "%ld\n", records[i].value);
+}
+
+static void compareAndSet(const Record *record, long expected, char *reply) {
+  static int wrongRefusals;
+  const int i = find(record->key);
+  strcpy(reply, "false\n");
+  if (i < 0 || records[i].value != expected) return;
+  if (isRestart && wrongRefusals++ < MAX_WRONG_REFUSALS && fires("refuses-cas")) return;
+  strcpy(reply, save(record, false) ? "true\n" : "!the write failed\n");
+}
+
 static void apply(const char *request, char *reply) {
   const bool isJob = request[0] == 'j';
   const char *error = isJob || request[0] == 'w' ? refusal() : NULL;
   if (error != NULL) return (void)strcpy(reply, error);
   Record record = {.dueMs = isJob ? dueMsOfJob() : 0};
+  long expected = 0;
   strcpy(reply, "null\n");
-  if (sscanf(request + 1, "%55s %ld", record.key, &record.value) < 1) abort();
+  if (sscanf(request + 1, "%55s %ld %ld", record.key, &record.value, &expected) < 1) abort();
   if (request[0] == 'x' && ftruncate(logFile, recordCount = 0) != 0) abort();
+  if (request[0] == 'r') readKey(record.key, reply);
+  if (request[0] == 'c') compareAndSet(&record, expected, reply);
   if (request[0] == 'd') listDoneJobs(reply);
   if (request[0] == 's') listValues(record.key, record.value, reply);
   if (request[0] == 'n') sprintf(reply, "%d\n", recordCount);
   if (isJob && isRestart && fires("refuses-jobs")) strcpy(reply, "!HTTP 503\n");
   else if ((isJob || request[0] == 'w') && !save(&record, isJob)) strcpy(reply, "!the write failed\n");
-  for (int i = recordCount - 1; request[0] == 'r' && i >= 0; i--) {
-    if (strcmp(records[i].key, record.key) != 0) continue;
-    sprintf(reply, "%ld\n", records[i].value);
-    break;
-  }
 }
 
 /** False if the connection has ended. */
@@ -314,6 +341,7 @@ static void recover(void) {
   logFile = openIn(data, "log", O_CREAT);
   recordCount = pread(logFile, records, sizeof records, 0) / sizeof *records;
   if (recordCount >= 10 && fires("loses-data") && ftruncate(logFile, recordCount = 0) != 0) abort();
+  recoveredCount = recordCount;
   isHung = openIn(data, "hung", 0) >= 0;
   for (int i = 0; i < recordCount; i++) {
     if (records[i].dueMs > lastDueMs && records[i].dueMs < LONG_MAX) lastDueMs = records[i].dueMs;
@@ -336,6 +364,8 @@ int main(int argc, char **argv) {
     raiseIf("segfaults-on-join", "", SIGSEGV);
     raiseIf("aborts-on-join", "server: join.c:7: join: Assertion `term > 0' failed.\n", SIGABRT);
   }
+  // Only the first start of all crashes, so another try would pass.
+  if (is("db") && has("crashes-at-start") && mark(witness, "crashes-at-start")) raise(SIGSEGV);
   if (has("slow-start")) usleep(700000);
   while (is("standby") && isRestart && fires("never-returns")) pause();
   if (is("db")) recover();

@@ -73,9 +73,10 @@ async function dismiss(node, signal) {
 
 const read = (connection, key) => ask(connection, `r ${key}`);
 const write = (connection, key, value) => ask(connection, `w ${key} ${value}`);
+const cas = (connection, key, from, to) => ask(connection, `c ${key} ${to} ${from}`);
 
 const workloads = {
-  register: { read, write },
+  register: { read, write, ...(switches.includes('refuses-cas') && { cas }) },
   kv: {
     objects: {
       kv: {
@@ -118,5 +119,6 @@ export default {
   neverLogged: [/^ERROR/],
   connect: open,
   disconnect: ({ socket }) => socket.destroy(),
+  outageErrors: ['no reply', 'closed', 'the write failed'],
   definite: [/^refused$/, /^not the primary$/],
 };

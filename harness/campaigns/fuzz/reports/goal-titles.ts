@@ -9,6 +9,7 @@ import {
   majorityCheck,
   raftCheck,
   shutdownCheck,
+  unreadableCheck,
 } from '../../../verdict/signatures.ts';
 import type { Campaign } from '../campaign.ts';
 
@@ -20,6 +21,7 @@ const checkNames = new Map([
   [raftCheck, "Raft's rules"],
   [majorityCheck, 'A healthy majority serves'],
   [idleReadsCheck, 'Reads need no write'],
+  [unreadableCheck, 'Acknowledged data can be read'],
   [featuresCheck, "The register's feature checks"],
   [shutdownCheck, 'Nodes shut down'],
   ['assertions', "The store's assertions"],

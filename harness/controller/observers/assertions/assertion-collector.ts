@@ -5,7 +5,7 @@ import type { Node } from '../../../core/environment.ts';
 import { errorText } from '../../../core/error-text.ts';
 import type { System } from '../../../core/system.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import { type Assertion, collectAssertions, type IsExcused } from '../../../facts/assertions.ts';
+import { type Assertion, collectAssertions } from '../../../facts/assertions.ts';
 import { runsInContainer } from '../../../run-directory/node-output.ts';
 import { setAssertionFilesAside } from './assertion-files.ts';
 import { SampledOutput } from './sampled-output.ts';
@@ -61,14 +61,14 @@ export class AssertionCollector {
   }
 
   /** The assertions so far, of the nodes on which a visit has found any. */
-  async peek(isExcused?: IsExcused): Promise<readonly Assertion[]> {
+  async peek(): Promise<readonly Assertion[]> {
     const outputs = new Map<string, string>();
     for (const [node, { hasFiles, sampled }] of this.#visits)
       if (hasFiles) outputs.set(node.name, sampled.restore((await this.#read?.(node).catch(() => '')) ?? ''));
-    return collectAssertions(outputs, isExcused).assertions;
+    return collectAssertions(outputs).assertions;
   }
 
-  async collect(isExcused?: IsExcused): Promise<CollectedAssertions> {
+  async collect(): Promise<CollectedAssertions> {
     const unreadable: string[] = [];
     const read = async ([node, { pending, sampled }]: readonly [Node, Visits]): Promise<
       readonly [string, string]
@@ -81,7 +81,6 @@ export class AssertionCollector {
     };
     const { assertions, malformed } = collectAssertions(
       new Map(await Promise.all([...this.#visits].map(read))),
-      isExcused,
     );
     const writesAssertions =
       assertions.length > 0 || [...this.#visits.values()].some(({ hasFiles }) => hasFiles);

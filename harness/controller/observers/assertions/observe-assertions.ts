@@ -1,7 +1,6 @@
 // Collects the assertions that the nodes write in the format of the Antithesis SDKs.
 
 import type { Assertion } from '../../../facts/assertions.ts';
-import { assertionExcuses } from '../../../nemesis/files/log-marks.ts';
 import type { RunningTest } from '../../state/running-test.ts';
 import { findSaveDirectory, type Observer } from '../observer.ts';
 import { AssertionCollector } from './assertion-collector.ts';
@@ -16,11 +15,11 @@ export function observeAssertions(test: RunningTest): AssertionObserver {
   const collector = new AssertionCollector(plan.system, environment.nodes);
   let assertions: readonly Assertion[] = [];
   return {
-    peek: () => collector.peek(assertionExcuses(state.history())),
+    peek: () => collector.peek(),
     observe: (op) => collector.observe(op),
     async afterStop() {
       if (findSaveDirectory(test) === undefined) return;
-      const collected = await collector.collect(assertionExcuses(state.history()));
+      const collected = await collector.collect();
       assertions = collected.assertions;
       for (const message of collected.problems) state.problem('assertions', message);
       for (const message of collected.warnings) state.warn(message);

@@ -1,4 +1,4 @@
-// Collects the exceptions that the nodes log once the faults have begun.
+// Collects the exceptions that the nodes log.
 
 import type { CountedException } from '../../../facts/recorded-facts.ts';
 import type { RunningTest } from '../../state/running-test.ts';

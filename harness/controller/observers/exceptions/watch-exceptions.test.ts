@@ -166,3 +166,10 @@ it.skipIf(isQuick)(
     expect(watched('', log.slice(30).join('\n')).map((each) => each.split(' ')[0])).toEqual(['4000', '1']);
   },
 );
+
+it('keeps a failed assertion that needed no fault, and no other such exception', () => {
+  const before = [python('AssertionError: the index is stale'), python("KeyError: 'id'", 20)].join('\n');
+  const assertion = 'assertion AssertionError: the index is stale @ /srv/app.py:12';
+  expect(watched(before, before)).toEqual([`2 ${assertion}`]);
+  expect(watched(before, '', { call: 'phase' })).toEqual([`1 ${assertion}`]);
+});

@@ -1,5 +1,5 @@
-// Records the exceptions that the nodes log after the first fault, and had not logged before it. It reads synchronously, so that it
-// takes no part in the scheduling of a simulated run.
+// Records the failed assertions that the nodes log, and the other exceptions that they log only after the first fault. It reads
+// synchronously, so that it takes no part in the scheduling of a simulated run.
 
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
@@ -58,10 +58,12 @@ export class ExceptionWatch {
   /** Call this before the nodes are stopped, since a shutdown causes exceptions of its own. One that ended a process is left to its exit. */
   collect(reader: ExceptionReader, exits: readonly UnexpectedExit[]): readonly CountedException[] {
     return this.#nodes.flatMap((node, i) => {
-      const mark = this.#marks?.[i];
-      if (mark === undefined) return [];
+      const mark = this.#marks?.[i] ?? sizeOfLog(node);
       const later = exceptionsIn(node, mark, sizeOfLog(node), reader);
-      if (later.size > 0) for (const key of exceptionsIn(node, 0, mark, reader).keys()) later.delete(key);
+      for (const [key, earlier] of exceptionsIn(node, 0, mark, reader)) {
+        if (earlier.kind !== 'assertion') later.delete(key);
+        else later.set(key, { ...earlier, count: earlier.count + (later.get(key)?.count ?? 0) });
+      }
       for (const exit of exits.filter((each) => each.node === node.name))
         later.delete(fatalKey(exit, reader));
       const last =

@@ -1,0 +1,67 @@
+// Finds the acknowledged keys that the final reads have asked for, and that no node has returned. Pure.
+
+import type { History } from '../history/history.ts';
+import type { Call, Op } from '../history/operation.ts';
+import { isRead } from '../history/reads.ts';
+import { canonicalJson, type Json } from '../json.ts';
+import { pushTo } from '../push-to.ts';
+
+/** A poll consumes what it returns, so its failure says nothing about a key. */
+const plainReads = ['read', 'get'];
+
+/** By key as JSON, the completions of its reads. `from` is the index at which the final phase begins. */
+export function unreadableKeys(history: History, from: number): ReadonlyMap<string, readonly Op[]> {
+  const failures = failedReads(history, from);
+  if (failures.length === 0) return new Map();
+  const owed = acknowledgedKeys(history);
+  return new Map(failures.filter(([key]) => owed.has(key)));
+}
+
+function failedReads(history: History, from: number): readonly (readonly [string, readonly Op[]])[] {
+  const failures = new Map<string, Op[]>();
+  const returned = new Set<string>();
+  for (const [call, completion] of completedCalls(history, from)) {
+    for (const key of isRead(call, plainReads) ? keysOf(call) : []) {
+      if (history.type(completion) === 'ok') returned.add(key);
+      else pushTo(failures, key, history.op(completion));
+    }
+  }
+  return [...failures].filter(([key]) => !returned.has(key));
+}
+
+/** Without the keys that may have been deleted, for which an adapter may pass on "not found" as an error. */
+function acknowledgedKeys(history: History): ReadonlySet<string> {
+  const written = new Set<string>();
+  const deleted = new Set<string>();
+  for (const [call, completion] of completedCalls(history, 0)) {
+    const type = history.type(completion);
+    if (call.f === 'delete' && type !== 'fail') for (const key of keysOf(call)) deleted.add(key);
+    else if (type === 'ok') for (const key of writtenKeysOf(call)) written.add(key);
+  }
+  for (const key of deleted) written.delete(key);
+  return written;
+}
+
+/** The clients' invocations from this index on, each with the index of its completion. */
+function* completedCalls(history: History, from: number): Generator<readonly [Op, number]> {
+  for (let index = from; index < history.length; index++) {
+    const completion = history.partner(index);
+    if (completion > index && !history.isNemesis(index)) yield [history.op(index), completion];
+  }
+}
+
+/** A call without a key is about the one object of its workload. */
+function keysOf(call: Call): readonly string[] {
+  const keys = microOpsOf(call)?.map(([, key]) => key) ?? [call.key];
+  return keys.map((key) => canonicalJson(key ?? null));
+}
+
+function writtenKeysOf(call: Call): readonly string[] {
+  if (isRead(call)) return [];
+  const writes = microOpsOf(call)?.filter(([f]) => f !== 'r');
+  return keysOf(writes === undefined ? call : { ...call, value: writes });
+}
+
+function microOpsOf({ f, value }: Call): readonly (readonly Json[])[] | undefined {
+  return f === 'txn' && Array.isArray(value) ? value.filter((each) => Array.isArray(each)) : undefined;
+}

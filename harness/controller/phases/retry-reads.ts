@@ -1,0 +1,45 @@
+// Repeats the final reads that no node has answered. Only time tells a key that is lost from one that is busy.
+
+import type { Call } from '../../../checkers/history/operation.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { exhausted, type OpGenerator, pending } from '../../generator/generator.ts';
+
+const pauseNanos = 200 * nanosPerMs;
+
+interface State {
+  /** The first is the next to be made, or is in flight. */
+  readonly reads: readonly Call[];
+  readonly isOpen: boolean;
+  readonly failures: number;
+  readonly dueAt: number;
+}
+
+/** Makes one read at a time, until each has succeeded. After a failure, the next client tries the next read. */
+export function retryingReads(reads: readonly Call[]): OpGenerator {
+  return retrying({ reads, isOpen: false, failures: 0, dueAt: 0 });
+}
+
+function retrying(state: State): OpGenerator {
+  const { reads, isOpen, failures, dueAt } = state;
+  const [call, ...later] = reads;
+  const self: OpGenerator = {
+    next({ threads, time }) {
+      const thread = threads[failures % threads.length];
+      if (call === undefined || thread === undefined) return exhausted;
+      if (isOpen) return pending(self, Infinity);
+      const op = { time: Math.max(time, dueAt), thread, call };
+      return { kind: 'op', op, rest: retrying({ ...state, isOpen: true }), kept: self };
+    },
+    update(_context, { type, time }) {
+      if (!isOpen || call === undefined || type === 'invoke') return self;
+      if (type === 'ok') return retrying({ ...state, reads: later, isOpen: false });
+      return retrying({
+        reads: [...later, call],
+        isOpen: false,
+        failures: failures + 1,
+        dueAt: time + pauseNanos,
+      });
+    },
+  };
+  return self;
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { isolate, scriptedRun } from '../scripted-run.fixture.ts';
+import { judgeLeaderTargets } from './unknown-leader.ts';
+
+const named = { targets: [{ name: 'partition:leader', fault: 'partition', value: 'leader' }] };
+const outcomeOf = (leaderBasis: string, plan: object) =>
+  judgeLeaderTargets(
+    scriptedRun([isolate(2, 'n1', { leaderBasis })], () => true, plan),
+    [],
+  );
+
+test('a leader that the user has named must be found', () => {
+  expect(outcomeOf('none', named)).toMatchObject({
+    items: [
+      { name: 'partition:leader', status: 'not-shown', detail: expect.stringContaining('add `leads`') },
+    ],
+    events: [],
+  });
+  expect(outcomeOf('traffic', named)).toEqual({ items: [], events: [] });
+});
+
+test('one that Faultline has chosen is only listed', () => {
+  expect(outcomeOf('none', {})).toMatchObject({ items: [], events: [{ excuse: 'unknown-leader' }] });
+});
