@@ -56,7 +56,7 @@ const bugs = {
   'refuses-cas': { restartOf: 'db', workload: 'register' },
   'logs-assertion': {},
   'forgets-old-jobs': { workload: 'actions' },
-  'crashes-at-start': {},
+  'crashes-at-start': { layout: 'nodes' },
 } satisfies Record<string, BugTraits>;
 
 const harmlessHabits = {
