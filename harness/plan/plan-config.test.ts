@@ -12,22 +12,6 @@ afterAll(() => rm(directory, { recursive: true, force: true }));
 
 const planned = (...argv: string[]) => planConfig(configFromArgv(['test', 'register', ...argv]));
 
-it.each([
-  ['', true],
-  ['alwaysReconnect: false', false],
-])('actions refuse --keep-connections with {%s}: %s', async (field, isRefused) => {
-  const system = join(directory, `actions-${isRefused}.mjs`);
-  await writeFile(
-    system,
-    `export default { name: 'a', start: () => ['true'], connect() {}, actions: { use() {} }, ${field} };`,
-  );
-  const outcome = await planConfig({ workload: 'actions', system, keepConnections: true }).then(
-    () => 'planned',
-    String,
-  );
-  expect(outcome).toContain(isRefused ? 'set alwaysReconnect: false' : 'planned');
-});
-
 describe('--follow-leader', () => {
   const store = `export default {
     name: 'leader-only',

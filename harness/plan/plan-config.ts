@@ -1,6 +1,5 @@
 // Plans a test whose config may name files or a running cluster: loads the adapter, the workload and recorded faults, and finds the nodes.
 
-import { actions } from '../../checkers/actions/steps.ts';
 import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
@@ -55,7 +54,6 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
   const plan = withSavedConfig(planTest(loaded), given);
   addPublicNames([plan.system.name, ...plan.summary.nodes]);
-  refuseKeptConnections(plan, config);
   const neverValid = whyNeverValid(plan, config);
   const warnings = [
     ...neverValid.map((reason) => neverValidWarning('test', reason)),
@@ -92,14 +90,6 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     ...(script && { script }),
   };
   return { ...planned, plan: repeated, recording };
-}
-
-/** Throws UsageError. */
-function refuseKeptConnections({ system }: TestPlan, { workload, keepConnections }: TestConfig): void {
-  if (workload !== actions || keepConnections !== true || system.rollsBack === true) return;
-  throw new UsageError(
-    '--keep-connections: a failed action may leave a transaction open; if yours do not, set alwaysReconnect: false in the adapter, or else remove the flag',
-  );
 }
 
 async function planExact(config: TestConfig, recorded: PlanSummary | undefined): Promise<PlannedTest> {
