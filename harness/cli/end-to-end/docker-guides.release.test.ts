@@ -37,7 +37,8 @@ await describeDocker('the guides', (engine) => {
   /** Follows this section, and returns the exit code of each command. */
   async function follow(link: (typeof dockerSections)[number]): Promise<unknown[]> {
     const cwd = await mkdtemp(join(project, 'guide-'));
-    await execa('node', [bin, 'init'], { cwd });
+    // That section tests the built-in register, which a project's store would replace.
+    if (link !== 'docs/environments.md#run-a-test-in-docker') await execa('node', [bin, 'init'], { cwd });
     const steps = await followPage(readSection(link), { cwd, bin, adapt: withTestImages });
     return steps.map(({ exitCode }) => exitCode);
   }
