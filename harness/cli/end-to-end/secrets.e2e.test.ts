@@ -36,7 +36,7 @@ it.each(['local', 'sim'])('a gate with --env %s writes the password nowhere', as
   await using place = await workplace();
   await writeFile(join(place.path, 'server.cjs'), server);
   await writeFile(join(place.path, 'store.mjs'), adapter);
-  const flags = `--env ${environment} --nodes 1 --nemesis none --time-limit 10s --rate 50 --fail-fast --without rerun`;
+  const flags = `--env ${environment} --nodes 1 --nemesis none --time-limit 10s --rate 50 --fail-fast --without rerun,laps --recovery-timeout 1s --final-timeout 1s`;
   const { all, exitCode } = await execa(
     process.execPath,
     [scriptPath('harness/cli/main.ts'), 'gate', 'register', ...flags.split(' ')],
