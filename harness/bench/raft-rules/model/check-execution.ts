@@ -1,6 +1,6 @@
 // The only place where the model calls the checker.
 
-import { checkRaft } from '../../../../checkers/raft/check-raft.ts';
+import { checkRaft, type Suspicion } from '../../../../checkers/raft/check-raft.ts';
 import { VoteShapes } from '../../../../checkers/raft/dialect/vote-shapes.ts';
 import type { RaftEvent, RaftMessage } from '../../../../checkers/raft/events.ts';
 import type { RequestedChange } from '../../../../checkers/raft/members/requested-change.ts';
@@ -21,6 +21,7 @@ export interface CheckedExecution {
   /** One for each sighting. */
   readonly events: readonly RaftEvent[];
   readonly breaches: readonly Breach[];
+  readonly suspicions: readonly Suspicion[];
   readonly overview: RaftOverview;
 }
 
@@ -29,7 +30,11 @@ const tickNs = 10_000_000;
 export function checkExecution(execution: Execution, spelling: Spelling, damage?: Damage): CheckedExecution {
   const sightings = observe(execution, spelling, damage);
   const events = eventsOf(sightings, spelling);
-  const { breaches, overview } = checkRaft(
+  const {
+    breaches,
+    suspicions = [],
+    overview,
+  } = checkRaft(
     { source: spelling.view === 'network' ? 'network' : 'files', events },
     {
       stateLostAt: new Map(),
@@ -38,7 +43,7 @@ export function checkExecution(execution: Execution, spelling: Spelling, damage?
       commitSamples: [],
     },
   );
-  return { execution, spelling, damage, sightings, events, breaches, overview };
+  return { execution, spelling, damage, sightings, events, breaches, suspicions, overview };
 }
 
 /** As in a recording of a version that compared no shapes. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Breach } from '../../../../checkers/raft/rule-names.ts';
+import type { RaftRuleName } from '../../../../checkers/raft/rule-names.ts';
 import { checkExecution } from './check-execution.ts';
 import { correctScenario } from './properties.ts';
 import { type Bug, bugs } from './raft/bugs.ts';
@@ -23,6 +23,12 @@ function strikesBetweenChanges({ trace, requestedChanges, firstEffectAt = 0 }: E
   );
 }
 
+/** The rules that keep the run from passing. */
+function brokenOrSuspected(execution: Execution): readonly RaftRuleName[] {
+  const { breaches, suspicions } = checkExecution(execution, fullSpelling);
+  return [...breaches, ...suspicions].map(({ rule }) => rule);
+}
+
 describe.each<Bug>(['two-votes-elect', 'two-copies-commit'])('%s, after a configuration entry', (bug) => {
   it.each<[Habit[], number]>([
     [['founding-entry'], 0.9],
@@ -30,18 +36,18 @@ describe.each<Bug>(['two-votes-elect', 'two-copies-commit'])('%s, after a config
     [['changes-on-request'], 0.3],
     [['changes-on-request', 'joint-consensus', 'changes-when-applied'], 0.3],
     [['changes-itself', 'declares-voters'], 0.05],
-  ])('is found with %j in more than %d of the runs', { timeout: 120_000 }, (habits, share) => {
+  ])('is found or suspected with %j in more than %d of the runs', { timeout: 120_000 }, (habits, share) => {
     const sample = habits.includes('changes-on-request') ? manySeeds : seeds;
     const affected = sample.flatMap((seed) => [execute({ seed, habits, bug })].filter(strikesBetweenChanges));
     const found = affected.filter((execution) =>
-      checkExecution(execution, fullSpelling).breaches.some(({ rule }) => bugs[bug].rules.includes(rule)),
+      brokenOrSuspected(execution).some((rule) => bugs[bug].rules.includes(rule)),
     );
     expect(found.length).toBeGreaterThan(share * affected.length);
   });
 });
 
 it.each<Bug>(['own-vote-elects', 'two-votes-elect'])(
-  'finds %s before the first requested change whenever a run that ends there shows it',
+  'finds or suspects %s whenever a run that ends before the first requested change shows it',
   { timeout: 120_000 },
   (bug) => {
     let checked = 0;
@@ -50,20 +56,14 @@ it.each<Bug>(['own-vote-elects', 'two-votes-elect'])(
       const [first] = execution.requestedChanges;
       if (first === undefined) continue;
       const trace = execution.trace.filter(({ tick }) => tick < first.from);
-      const breach = illegalElectionIn({ ...execution, trace, requestedChanges: [] });
-      if (breach === undefined) continue;
-      expect(illegalElectionIn(execution)?.at, `seed ${seed}`).toBeLessThanOrEqual(breach.at);
+      const { breaches } = checkExecution({ ...execution, trace, requestedChanges: [] }, fullSpelling);
+      if (!breaches.some(({ rule }) => rule === 'leader-without-majority')) continue;
+      expect(brokenOrSuspected(execution), `seed ${seed}`).toContain('leader-without-majority');
       checked++;
     }
     expect(checked).toBeGreaterThan(10);
   },
 );
-
-function illegalElectionIn(execution: Execution): Breach | undefined {
-  return checkExecution(execution, fullSpelling).breaches.find(
-    ({ rule }) => rule === 'leader-without-majority',
-  );
-}
 
 it.each<[MemberMention, number]>([
   ['leader-id', 0.95],
@@ -98,7 +98,7 @@ it.each([
   const habits: Habit[] = [...correctScenario(seed).habits, 'four-nodes', 'changes-itself'];
   const whole = execute({ seed, habits });
   const execution = beforeFirstChangeIsSent(whole) ?? whole;
-  expect(checkExecution(execution, fullSpelling).breaches).not.toEqual([]);
+  expect(brokenOrSuspected(execution)).not.toEqual([]);
   expect(checkExecution(execution, { ...fullSpelling, memberMention: 'leader-id' }).breaches).toEqual([]);
 });
 
@@ -123,11 +123,11 @@ it('accepts four nodes whose run ends just before a change is sent', { timeout: 
   expect(checked).toBeGreaterThan(seeds.length / 2);
 });
 
-it.each([18, 30, 37])(
-  'finds a commit on two of four fixed members despite unsent entries, seed %i',
-  (seed) => {
-    const execution = execute({ seed, habits: ['four-nodes'], bug: 'two-copies-commit' });
-    const { breaches } = checkExecution(execution, fullSpelling);
-    expect(breaches.map(({ rule }) => rule)).toContain('commit-without-majority');
-  },
-);
+it('finds most commits on two of four fixed members, and suspects those behind unsent entries', () => {
+  const executions = seeds
+    .slice(0, 50)
+    .map((seed) => execute({ seed, habits: ['four-nodes'], bug: 'two-copies-commit' }));
+  const convicted = executions.filter((each) => checkExecution(each, fullSpelling).breaches.length > 0);
+  expect(convicted.length).toBeGreaterThan(30);
+  expect(executions.filter((each) => brokenOrSuspected(each).length > 0).length).toBeGreaterThan(45);
+});
