@@ -98,6 +98,11 @@ it("knows a status in a Node.js response, and nginx's words for 503", () => {
   ]);
 });
 
+it('knows a listed status that is only in the message, but no other number', () => {
+  const errors = [new Error('HTTP 429'), new Error('order 429 is gone')];
+  expect(errors.map((error) => kindOf(error, { outageErrors: [429] }))).toEqual(['store-error', 'violation']);
+});
+
 it('tells a comparison of HTTP statuses from one of counts', () => {
   const [reply, count] = [{ status: 503 }, 503];
   expect(kindOf(thrownBy(() => assert.equal(reply.status, 200)))).toBe('store-error');

@@ -14,6 +14,7 @@ import { hidesRejection, isFailedAssertion, isSchemaError } from '../../../harne
 import { isOutageError } from '../../../harness/core/outage-errors.ts';
 import type { Store } from '../adapter.ts';
 import { isDefinite, isListed } from '../clients/adapter-client.ts';
+import { isListedInLog } from './listed-in-log.ts';
 import { failureOf, failureOfError, isAboutOutage, testBugOf } from './thrown-errors.ts';
 
 export type ErrorLists = Pick<Store, 'definite'> & Pick<ActionFields, 'outageErrors'>;
@@ -25,9 +26,11 @@ export function outcomeOfError(
   { definite, outageErrors }: ErrorLists,
   hasTimedOut = false,
 ): Outcome {
+  // A status may be only in the message, as in `HTTP 429`.
+  const isListedOutage = (each: unknown): boolean =>
+    isListed(each, outageErrors) || isListedInLog(errorText(each), outageErrors);
   const isOutage = (each: unknown): boolean =>
-    !isSchemaError(each) &&
-    (isOutageError(each) || [each, ...causes(each)].some((cause) => isListed(cause, outageErrors)));
+    !isSchemaError(each) && (isOutageError(each) || [each, ...causes(each)].some(isListedOutage));
   const failure = failureOf(error, isOutage);
   if (failure !== undefined) return { type: 'ok', value: { failure } };
   const problem = testBugOf(error);

@@ -24,7 +24,7 @@ export const badGrades = ['FALSE VALID', 'FALSE INVALID', 'NO VERDICT', 'HIDDEN 
 
 export type Grade = (typeof goodGrades)[number] | (typeof badGrades)[number];
 
-const missingData = /linearizable|stale read|lost|acknowledged write|every accepted job is done/;
+const missingData = /linearizable|stale read|lost|missing|acknowledged write|every accepted job is done/;
 
 /** The store's crashes, exits and losses of data, each with the words by which a reader of the result would know it. */
 const events: Readonly<Record<string, RegExp>> = {

@@ -27,15 +27,9 @@ describe.skipIf(!canSimulate())('a mail service', () => {
     return { stdout, control };
   }
 
-  it('gets a control run for an assertion that fails after the quiet time', async () => {
+  it('gets no control run for an assertion that fails after the quiet time', async () => {
     const { stdout, control } = await test('expires', '--nemesis kill --final-timeout 2s --fail-fast');
-    expect(stdout).toMatch(/^VALID[^]*Warnings:\n.*a mail is missing.*it also happens without faults/);
-    expect(control.failures).toContainEqual(expect.stringContaining('each mail is sent once'));
-  });
-
-  it('gets no control run if the user has set the quiet time', async () => {
-    const { stdout, control } = await test('expires', '--nemesis kill --final-timeout 2s --quiet-time 65s');
-    expect(stdout).toMatch(/^INVALID.*a mail is missing/);
+    expect(stdout).toMatch(/^INVALID.*a mail is missing.*use a --quiet-time that they outlast/);
     expect(control).toBeUndefined();
   });
 
@@ -54,7 +48,7 @@ describe.skipIf(!canSimulate())('a mail service', () => {
       'grows',
       '--nemesis kill --quiet-time 0s --recovery-timeout 5s --at-most median=300ms',
     );
-    expect(stdout).toMatch(/^VALID[^]*"mail" stayed slow .*it also happens without faults/);
+    expect(stdout).toMatch(/^VALID[^]*n1 stayed slow: .*"mail" .*it also happens without faults/);
     expect(control.slowMs.mail).toBeGreaterThan(400);
   });
 

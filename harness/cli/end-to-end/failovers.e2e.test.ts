@@ -1,7 +1,10 @@
 // What a run says about failovers, healthy majorities and lost writes, with a small store that has a fixed leader.
 
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { isWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { readSavedRun } from '../../run-directory/read-run.ts';
 import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
@@ -40,8 +43,8 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
     const flags =
       '--time-limit 8s --recovery-timeout 5s --nemesis pause --fault-calls [[1500,"pause","leader"]]';
     const silent = await run('follower', '', flags);
-    expect(silent.stdout).toMatch(/a healthy majority served nothing .*availableWithMajority: true/);
-    expect(silent.exitCode).toBe(exitCodes.valid);
+    expect(silent.stdout).toMatch(/a healthy majority served nothing .*fixedPrimary: true/);
+    expect(silent.exitCode).toBe(exitCodes.unknown);
     const claiming = await run('follower', 'availableWithMajority: true', flags);
     expect(claiming.stdout).toMatch(
       /INVALID: a healthy majority served nothing .* n2 and n3 were up and connected, n1 was down/,
@@ -73,13 +76,17 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
     expect(exitCode).toBe(exitCodes.violation);
   });
 
-  it('says how many of the keys that were written once it had no time to read', async () => {
-    const { exitCode, stdout } = await run(
-      'follower',
-      '',
-      '--time-limit 10s --final-timeout 300ms --nemesis none',
-    );
-    expect(stdout).toMatch(/Not checked: .*keys that were written once \(\d+ of \d+ were not read/);
+  it('reads all keys that were written once, however short the final timeout is', async () => {
+    const { exitCode } = await run('follower', '', '--time-limit 10s --final-timeout 300ms --nemesis none');
+    const { history } = await readSavedRun(join(place.path, 'faultline-runs/latest'));
+    const keysOf = (f: string) =>
+      new Set(
+        [...history].flatMap((op) =>
+          op.type === 'ok' && op.f === f && isWriteOnceKey(op.key) ? op.key : [],
+        ),
+      );
+    expect(keysOf('write').size).toBeGreaterThan(10);
+    expect(keysOf('read')).toEqual(keysOf('write'));
     expect(exitCode).toBe(exitCodes.valid);
   });
 

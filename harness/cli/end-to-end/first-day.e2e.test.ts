@@ -82,7 +82,7 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     expect(output).toContain('INVALID: did not recover');
   });
 
-  it('is told of two leaders, and that no fault found one', async () => {
+  it('is told of two leaders', async () => {
     const adapter = "storeWith(({ number }) => (number === 2 ? 'follower' : 'leader'))";
     const { output } = await simulate(
       adapter,
@@ -91,7 +91,6 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     expect(output).toMatch(
       /INVALID: .*\nn1 and n3 both acknowledged writes before any fault, while n2 refused them/,
     );
-    expect(output).toMatch(/Not checked: .*partition on the leader \(.*add `leads`/s);
   });
 
   it("shows the leader's error first if it does not start, and what the adapter printed", async () => {
