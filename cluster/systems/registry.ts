@@ -42,6 +42,8 @@ export interface SystemEntry {
   readonly isBuiltIn: boolean;
   /** The source of the adapter that `faultline init NAME` copies, as for `scriptPath`. */
   readonly file?: string;
+  /** What the default export of that copy must pass to the adapter's function. */
+  readonly fileOptions?: object;
   /** Throws UsageError for an option that the system does not have. */
   make(options: SystemOptions): System;
 }
@@ -228,7 +230,8 @@ function registerWith(reads: Consistency, about: string): SystemEntry {
 
 function etcdWith(name: string, about: string, options: EtcdOptions): SystemEntry {
   const entry = withoutMutants(name, about, anySize, (image) => etcdSystem({ name, ...options }, image));
-  return { ...entry, file: 'cluster/systems/etcd/etcd.ts' };
+  const { objects: _, ...fileOptions } = options;
+  return { ...entry, file: 'cluster/systems/etcd/etcd.ts', fileOptions };
 }
 
 function knownRaft(entry: SystemEntry): SystemEntry {

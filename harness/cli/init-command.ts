@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { appendFile, readFile } from 'node:fs/promises';
+import { inspect } from 'node:util';
 import { systems } from '../../cluster/systems/registry.ts';
 import { localImageConfig } from '../../docker/images/store-image.ts';
 import { findAdapters } from '../campaigns/gate/find-adapters.ts';
@@ -297,18 +298,25 @@ async function initSystem(name: string, force: boolean): Promise<void> {
   const entry = systems.find((system) => system.name === name);
   if (entry?.file === undefined)
     throw unknownName('init', name, [...copyableSystems(), goExample, ...courseLabs]);
-  const { file, nodes } = entry;
+  const { file, fileOptions = {}, nodes } = entry;
   const bundled = firstTestOf(entry);
   const size = nodes.max === 1 ? '--nodes 1 --nemesis kill' : '--nodes 3';
   const path = `${name}.mjs`;
   await using _ = await lockProject();
   if (existsSync(path) && !force)
     throw new UsageError(`init: ${path} already exists; use --force to overwrite it`);
-  await writeFiles([{ path, text: asWritten(await readFile(scriptPath(file), 'utf8')) }]);
+  const source = asWritten(await readFile(scriptPath(file), 'utf8'));
+  await writeFiles([{ path, text: withOptions(source, fileOptions) }]);
   await configureCopy({ system: `./${path}`, needsDocker: true, bundled }, force);
   process.stdout.write(
     runnable(`Next: npx faultline test ${bundled.workload} --system ./${path} --env docker ${size}\n`),
   );
+}
+
+/** Passes them in the first call of the default export. */
+function withOptions(source: string, options: object): string {
+  if (Object.keys(options).length === 0) return source;
+  return source.replace(/(?<=^export default [^(]*\()(?=\))/m, inspect(options));
 }
 
 /** Restores the indentation and the blank lines that the compiler changed. */

@@ -115,3 +115,12 @@ it.each([
   expect(stdout).toContain('faultline test register');
   expect(stdout.includes('--system ./etcd.mjs')).toBe(testsCopy);
 });
+
+it.each([
+  ['etcd', '...etcd()'],
+  ['etcd-lock-forever', '...etcd({ expires: false })'],
+])('init %s copies that variant', async (name, call) => {
+  const { config, run } = await project();
+  await run(`init ${name}`);
+  expect(await readFile(join(dirname(config), `${name}.mjs`), 'utf8')).toContain(call);
+});
