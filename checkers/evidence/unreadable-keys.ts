@@ -1,4 +1,4 @@
-// Finds the acknowledged keys that the final reads have asked for, and that no node has returned. Pure.
+// Finds the acknowledged keys that the final reads have asked for, and have never got. Pure.
 
 import type { History } from '../history/history.ts';
 import type { Call, Op } from '../history/operation.ts';
@@ -9,31 +9,42 @@ import { pushTo } from '../push-to.ts';
 /** A poll consumes what it returns, so its failure says nothing about a key. */
 const plainReads = ['read', 'get'];
 
-/** By key as JSON, the completions of its reads. `from` is the index at which the final phase begins. */
-export function unreadableKeys(history: History, from: number): ReadonlyMap<string, readonly Op[]> {
-  const failures = failedReads(history, from);
-  if (failures.length === 0) return new Map();
-  const owed = acknowledgedKeys(history);
-  return new Map(failures.filter(([key]) => owed.has(key)));
-}
-
-function failedReads(history: History, from: number): readonly (readonly [string, readonly Op[]])[] {
+/**
+ * By key as JSON, the completions of its reads. `from` is the index at which the final phase begins. With `node`, only the reads of that
+ * node's clients count.
+ */
+export function unreadableKeys(
+  history: History,
+  from: number,
+  node?: string,
+): ReadonlyMap<string, readonly Op[]> {
   const failures = new Map<string, Op[]>();
   const returned = new Set<string>();
-  for (const [call, completion] of completedCalls(history, from)) {
-    for (const key of isRead(call, plainReads) ? keysOf(call) : []) {
+  for (const [call, completion] of readsFrom(history, from)) {
+    for (const key of node === undefined || call.node === node ? keysOf(call) : []) {
       if (history.type(completion) === 'ok') returned.add(key);
       else pushTo(failures, key, history.op(completion));
     }
   }
-  return [...failures].filter(([key]) => !returned.has(key));
+  const unread = [...failures].filter(([key]) => !returned.has(key));
+  const owed = unread.length === 0 ? new Set<string>() : acknowledgedKeys(history);
+  return new Map(unread.filter(([key]) => owed.has(key)));
+}
+
+/** The invocations of the reads that began between these indexes, each with the index of its completion. */
+export function readsFrom(
+  history: History,
+  from: number,
+  to = history.length,
+): readonly (readonly [Op, number])[] {
+  return [...completedCalls(history, from, to)].filter(([call]) => isRead(call, plainReads));
 }
 
 /** Without the keys that may have been deleted, for which an adapter may pass on "not found" as an error. */
 function acknowledgedKeys(history: History): ReadonlySet<string> {
   const written = new Set<string>();
   const deleted = new Set<string>();
-  for (const [call, completion] of completedCalls(history, 0)) {
+  for (const [call, completion] of completedCalls(history, 0, history.length)) {
     const type = history.type(completion);
     if (call.f === 'delete' && type !== 'fail') for (const key of keysOf(call)) deleted.add(key);
     else if (type === 'ok') for (const key of writtenKeysOf(call)) written.add(key);
@@ -42,9 +53,9 @@ function acknowledgedKeys(history: History): ReadonlySet<string> {
   return written;
 }
 
-/** The clients' invocations from this index on, each with the index of its completion. */
-function* completedCalls(history: History, from: number): Generator<readonly [Op, number]> {
-  for (let index = from; index < history.length; index++) {
+/** The clients' invocations between these indexes, each with the index of its completion. */
+function* completedCalls(history: History, from: number, to: number): Generator<readonly [Op, number]> {
+  for (let index = from; index < to; index++) {
     const completion = history.partner(index);
     if (completion > index && !history.isNemesis(index)) yield [history.op(index), completion];
   }

@@ -74,6 +74,8 @@ export function contributionOf(line: TrialLine): Checklist {
   if (missingVerdict(line) !== undefined)
     return [
       ...failures,
+      // Such as a failover that it waited for in vain.
+      ...items.filter(({ kind, status }) => kind === 'situation' && status === 'not-shown'),
       ...(line.opening === undefined ? triedBy(line) : []).map((goal) =>
         notShown(goal, `no trial with ${goal.name} reached a verdict (see ${place})`),
       ),

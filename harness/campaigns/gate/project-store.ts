@@ -1,6 +1,7 @@
 // Decides which system a command tests if it names none: the project's own store, and the built-in register only where there is none.
 
-import { dirname, join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
@@ -49,6 +50,8 @@ export async function projectStore({
   if (adapter !== undefined && !(await isUnrelatedModule(adapter))) return adapter;
   const [guess] = findAdapters().filter((file) => file !== adapter);
   if (guess !== undefined) throw refusal(`${guess} looks like an adapter`, `add ${naming(guess)}`);
+  const [above] = adaptersAbove();
+  if (above !== undefined) throw refusal(`${above} looks like an adapter`, `add ${naming(above)}`);
   const below = configPath === undefined ? configsBelow() : [];
   if (below.length === 0) return undefined;
   throw refusal('there are projects below', `run the command in the directory of ${below.join(' or ')}`);
@@ -67,6 +70,15 @@ async function configuredSystems(
     systems: [...byFile.values()],
     hasMaelstromNodes: Object.values(tests).some(({ bin }) => bin !== undefined),
   };
+}
+
+/** Those with the name that `init` gives an adapter, up to the root of the repository or the package. */
+function adaptersAbove(): readonly string[] {
+  const directories = directoriesFrom('.');
+  const isRoot = (directory: string): boolean =>
+    ['.git', 'package.json'].some((name) => existsSync(join(directory, name)));
+  const parents = directories.slice(1, directories.findIndex(isRoot) + 1);
+  return parents.flatMap((directory) => adapterHere(relative('.', directory)) ?? []);
 }
 
 function checkoutRoot(): string {

@@ -33,7 +33,7 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
       '--time-limit 3s --nemesis partition --failover-timeout 2s --verbose',
     );
     expect(stdout.match(/.*\n.*failover \(.*/g)).toEqual([
-      'Warnings:\n  - Not checked: failover (no new leader acknowledged a write while n1 was cut off for 2.0 s; see --failover-timeout)',
+      'Warnings:\n  - Not checked: failover (no new leader acknowledged a write while n1 was cut off for 2.0 s; if no node ever takes over, set `fixedPrimary: true` in the adapter; if a failover takes longer, raise --failover-timeout)',
     ]);
     expect(stdout).toContain('n2 and n3 never served a client');
     expect(exitCode).toBe(exitCodes.valid);

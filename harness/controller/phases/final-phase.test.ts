@@ -21,12 +21,12 @@ it('reads a doubted key again only until the final timeout', () => {
 
 it.each([
   ['until a client gets the key', 2, 3],
-  ['until the final timeout', undefined, 16],
+  ['until the recovery timeout', undefined, 16],
 ])('repeats a failed final read %s', (_, servingProcess, reads) => {
   const withRetries = thenReadBack({
-    finalMs: 3_000,
+    recoveryTimeoutMs: 3_000,
     workload: {},
-    failedReads: () => [{ f: 'read', key: 'k' }],
+    failedReads: () => [{ call: { f: 'read', key: 'k' } }],
   } as unknown as ScheduleOptions);
   const ops = simulate(withRetries(none), {
     threads: 3,

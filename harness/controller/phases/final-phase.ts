@@ -52,13 +52,22 @@ export function endingEarly(test: ScheduleOptions): readonly Wrapper[] {
 }
 
 export function thenReadBack(test: ScheduleOptions): Wrapper {
-  const { workload, rate, stopOnCrash, failedReads = () => [] } = test;
+  const { workload, rate, stopOnCrash, failedReads = () => [], recoveryTimeoutMs = 0, extraMs } = test;
   const { readBacks = [], closingGenerator } = workload;
   if (closingGenerator) return (earlier) => informed(earlier, finalCalls(closingGenerator));
   const rounds = [
-    ...readBacks.map(({ reads, copies = 1 }) => pipe(reads, delay(1000 / rate / copies))),
-    deferred(() => retryingReads(failedReads())),
-  ].map(whileSucceeding(() => finalTimeoutMs(test)));
+    ...readBacks.map(({ reads, copies = 1 }) =>
+      pipe(
+        reads,
+        delay(1000 / rate / copies),
+        whileSucceeding(() => finalTimeoutMs(test)),
+      ),
+    ),
+    pipe(
+      deferred(() => retryingReads(failedReads())),
+      whileSucceeding(() => recoveryTimeoutMs + (extraMs?.() ?? 0)),
+    ),
+  ];
   return (earlier) => {
     const whole = rounds.reduce((before, calls) => informed(before, finalCalls(calls)), earlier);
     return stopOnCrash === true ? endingIfSilent(whole) : whole;

@@ -1,6 +1,5 @@
 // What the phases of a run are made from.
 
-import type { Call } from '../../../checkers/history/operation.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { Stream } from '../../core/random.ts';
 import type { Role } from '../../core/roles.ts';
@@ -10,6 +9,7 @@ import type { OpGenerator, Wrapper } from '../../generator/generator.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { Fault } from '../../nemesis/nemesis.ts';
 import type { OutageOptions } from '../../nemesis/outages.ts';
+import type { RepeatedRead } from '../../verdict/checks/judge-unreadable.ts';
 
 export interface ScheduleOptions extends Partial<PlannedAdditions> {
   readonly workload: Workload;
@@ -50,7 +50,7 @@ export interface ScheduleOptions extends Partial<PlannedAdditions> {
   /** How much longer than `finalMs` the final phase may take. Known once all faults are healed. */
   readonly extraMs?: () => number;
   /** A read for each acknowledged key that the final reads have failed to get so far. */
-  readonly failedReads?: () => readonly Call[];
+  readonly failedReads?: () => readonly RepeatedRead[];
   /** The key on which --fail-fast has found a missed write, once it has. */
   readonly doubtedKey?: (() => string | undefined) | undefined;
   readonly stream: Stream;

@@ -63,14 +63,9 @@ function outerFrames(lines: readonly string[]): readonly LoggedFrame[] {
 }
 
 /** Equal for exceptions of one type from one line, whatever IDs their messages have. */
-export function exceptionKey(exception: LoggedException): string {
-  return `${exceptionName(exception)}, ${exception.kind}`;
-}
-
-/** Such as `KeyError in save (app.py:12)`. */
-export function exceptionName({ message, frames: [frame] }: LoggedException): string {
+export function exceptionKey({ kind, message, frames: [frame] }: LoggedException): string {
   const type = frame === undefined ? undefined : typeName.exec(message)?.[0];
   const place =
     frame === undefined ? '' : ` in ${frame.function} (${frame.file?.split('/').at(-1)}:${frame.line})`;
-  return `${type ?? kindOfError(message)}${place}`;
+  return `${type ?? kindOfError(message)}${place}, ${kind}`;
 }

@@ -26,8 +26,8 @@ export function isSystemFile(name: string | undefined): name is string {
 }
 
 /** The adapter in the working directory, if it has the name that `init` gives it. */
-export function adapterHere(): string | undefined {
-  return ['./store.mjs', './store.mts'].find((file) => existsSync(file));
+export function adapterHere(directory = '.'): string | undefined {
+  return [`${directory}/store.mjs`, `${directory}/store.mts`].find((file) => existsSync(file));
 }
 
 /** Even an unfinished adapter has one of these. */

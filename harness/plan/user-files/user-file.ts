@@ -45,7 +45,10 @@ export async function defaultExportOf(path: string, flag: string): Promise<unkno
     if (/^import (?!type\b)[^;'"]*['"]faultline['"]/m.test(text)) provideFaultline(resolve(path));
     const url = `${pathToFileURL(resolve(path)).href}${reloads === 0 ? '' : `?reload=${reloads}`}`;
     using _ = awaiting(`the import of ${path}`);
-    return (await importInTime(url)).default;
+    const module = await importInTime(url);
+    // The file may have loaded more variables, as from `.env`.
+    addSecrets(secretsOfModule(resolve(path)));
+    return module.default;
   } catch (error) {
     throw new UsageError(`${flag} ${path}${whyNotLoaded(path, error)}`, { cause: error });
   }

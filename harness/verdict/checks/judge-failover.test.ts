@@ -54,7 +54,7 @@ test.each<[string, Step, (node: string, at: number) => boolean, RegExp]>([
     'only the old leader acknowledges',
     isolate(2, 'n1'),
     (node) => node === 'n1',
-    /n1 was cut off for 8.0 s; see --failover-timeout/,
+    /n1 was cut off for 8.0 s; .*fixedPrimary: true.*raise --failover-timeout/,
   ],
   [
     'another node takes over after the heal',
@@ -122,4 +122,16 @@ test('a run without a first failover, such as a fuzz trial, names the command th
   expect(judgeFailover(run, [leads('n1')]).events[0]?.reason).toContain(
     '`faultline test` with --failover-timeout',
   );
+});
+
+test('a trial whose leader is cut off for long needs a failover in another trial', () => {
+  const itemsAfter = (...steps: Step[]) =>
+    judgeFailover(
+      scriptedRun([isolate(2, 'n1'), ...steps], () => false, { failoverTimeoutMs: 0 }),
+      [leads('n1')],
+    ).items;
+  const lateHeal: Step = [30, 'stop-partition', {}];
+  expect(itemsAfter(lateHeal)).toEqual([expect.objectContaining({ status: 'not-shown' })]);
+  expect(itemsAfter(lateHeal)[0]).not.toHaveProperty('obstacle');
+  expect([itemsAfter(heal), itemsAfter(kill(3, 'n2'), lateHeal)]).toEqual([[], []]);
 });

@@ -18,6 +18,8 @@ export const failoverGoal: Goal = { kind: 'situation', name: 'failover' };
 
 /** Nodes are asked twice a second whether they lead. */
 const claimDelayNanos = nanosPerSecond;
+/** Some stores take up to 15 seconds to notice that their leader is gone. */
+const slowFailoverSeconds = 20;
 
 interface Isolation {
   readonly nodes: readonly NodeName[];
@@ -33,9 +35,11 @@ interface Isolation {
   readonly hasServedLate: boolean;
   readonly hasServedOnBothSides: boolean;
   readonly isFirstFailover: boolean;
+  /** No other fault was active meanwhile. */
+  readonly isAlone: boolean;
 }
 
-/** An item if the run had a failover or its first one failed, and otherwise an event that says why it had none. */
+/** An item if the run had a failover or one failed, and otherwise an event that says why it had none. */
 export function judgeFailover(
   run: JudgedRun,
   leaders: readonly LeaderLine[],
@@ -114,6 +118,7 @@ function isolationOf(
     servers: [...new Set(writers)],
     hasServedLate: acknowledged.some(({ time }) => time > (from + to) / 2),
     isFirstFailover: addedMarkOf(timeline.history, span.startIndex) === 'failover',
+    isAlone: allSpans.every((other) => other === span || other.to <= from || other.from >= to),
     hasServedOnBothSides: new Set(writers.map((node) => nodes.includes(node))).size > 1,
   };
 }
@@ -139,7 +144,7 @@ function eachNodeSpared(
 
 /** A leader that keeps serving needs no successor, unless the store claims that a majority serves. */
 function hasFailedToFailOver(isolation: Isolation, plan: JudgedRun['plan']): boolean {
-  const { nodes, seconds, servers } = isolation;
+  const { nodes, seconds, servers, hasLeader, isAlone, isFirstFailover, hasServedLate } = isolation;
   const {
     failoverTimeoutMs = 0,
     allow = [],
@@ -147,28 +152,22 @@ function hasFailedToFailOver(isolation: Isolation, plan: JudgedRun['plan']): boo
     nodesAvailableWithMajority = [],
   } = plan;
   const isWaived = allow.includes(liveness) || nodes.some((node) => indispensableNodes.includes(node));
-  if (isWaived || failoverTimeoutMs === 0 || seconds < failoverTimeoutMs / 1000) return false;
+  const hasWaited = isFirstFailover
+    ? seconds >= failoverTimeoutMs / 1000
+    : hasLeader && isAlone && seconds >= slowFailoverSeconds;
   const isOwed = nodes.every((node) => nodesAvailableWithMajority.includes(node));
   return (
-    isolation.isFirstFailover &&
-    servers.every((node) => nodes.includes(node)) &&
-    (isOwed || !isolation.hasServedLate)
+    hasWaited && !isWaived && servers.every((node) => nodes.includes(node)) && (isOwed || !hasServedLate)
   );
 }
 
+/** Only the first failover waits for as long as one may take. After any other cut, a failover in another trial shows that the store has them. */
 function failedFailover(
-  { nodes, seconds }: Isolation,
-  { nodesAvailableWithMajority }: JudgedRun['plan'],
+  { nodes, seconds, isFirstFailover }: Isolation,
+  plan: JudgedRun['plan'],
 ): CountedItem {
   const fact = `no other node acknowledged a write while ${nodesText(nodes)} cut off for ${seconds.toFixed(1)} s`;
-  const declaration = nodesAvailableWithMajority
-    ? ''
-    : '; if no node ever takes over, set `fixedPrimary: true` in the adapter';
-  return notShown(
-    failoverGoal,
-    `${fact}; if a failover takes longer, raise --failover-timeout${declaration}`,
-    'stall',
-  );
+  return notShown(failoverGoal, `${fact}; ${failoverAdvice(plan)}`, isFirstFailover ? 'stall' : undefined);
 }
 
 /** `--failover-timeout` overrides the adapter's `fixedPrimary`. */
@@ -187,7 +186,7 @@ function whyNot(
   if (longest?.hasServedOnBothSides && !hasClaims)
     return 'both sides of a partition acknowledged writes, so they may have reached one node; add `leads` to the adapter, or set `leaderless: true`';
   if (longest !== undefined)
-    return `no new leader acknowledged a write while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; ${longerWaitAdvice(plan)}`;
+    return `no new leader acknowledged a write while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; ${failoverAdvice(plan)}`;
   if (isolations.some(({ isDoubtful }) => isDoubtful))
     return `the leader was only inferred, and was cut off only during other faults${hasClaims ? '' : '; add `leads` to the adapter'}`;
   if (!isLeaderKnown)
@@ -196,10 +195,11 @@ function whyNot(
 }
 
 /** No trial of a campaign has a first failover, and `fuzz` lacks its flag. */
-function longerWaitAdvice({ failoverTimeoutMs }: JudgedRun['plan']): string {
-  return failoverTimeoutMs === 0
-    ? 'to wait longer, run `faultline test` with --failover-timeout'
-    : 'see --failover-timeout';
+function failoverAdvice({ failoverTimeoutMs, nodesAvailableWithMajority }: JudgedRun['plan']): string {
+  const longerWait =
+    failoverTimeoutMs === 0 ? 'run `faultline test` with --failover-timeout' : 'raise --failover-timeout';
+  const declaration = 'if no node ever takes over, set `fixedPrimary: true` in the adapter; ';
+  return `${nodesAvailableWithMajority ? '' : declaration}if a failover takes longer, ${longerWait}`;
 }
 
 function remedyFor({ failoverTimeoutMs, turnedOff, targets = [] }: JudgedRun['plan']): string {

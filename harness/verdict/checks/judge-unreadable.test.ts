@@ -4,11 +4,11 @@ import type { Call, Op } from '../../../checkers/history/operation.ts';
 import { judgedRun } from '../check-run.ts';
 import { judgeUnreadable, readsToRepeat } from './judge-unreadable.ts';
 
-type Entry = readonly [seconds: number, call: Call, type: Op['type']];
+type Entry = readonly [seconds: number, call: Call & { node?: string }, type: Op['type']];
 
 const write = { f: 'write', key: 'a', value: 1 };
 const read = { f: 'read', key: 'a' };
-const failingFor = (seconds: number, call: Call = read): Entry[] => [
+const failingFor = (seconds: number, call: Entry[1] = read): Entry[] => [
   [11, call, 'fail'],
   [11 + seconds, call, 'fail'],
 ];
@@ -36,7 +36,7 @@ test('an acknowledged key that only gives errors is lost, and is read again unti
     validity: 'invalid',
     summary: expect.stringMatching(/all 2 reads of "a" failed for 30 s.*checksum mismatch/),
   });
-  expect(readsToRepeat(run)).toEqual([read]);
+  expect(readsToRepeat(run)).toEqual([{ call: read }]);
 });
 
 test('so is a key of a transaction', () => {
@@ -73,4 +73,26 @@ test.each<[string, Entry[]]>([
 ])('nothing is lost if %s', (_, entries) => {
   const run = runOf([...entries, ...failingFor(30)]);
   expect([judgeUnreadable(run), readsToRepeat(run)]).toEqual([undefined, []]);
+});
+
+const on = (node: string, key = 'a') => ({ ...read, key, node });
+const failsOnN2: Entry[] = [
+  [1, write, 'ok'],
+  [10.5, on('n1'), 'ok'],
+  [10.5, on('n2', 'b'), 'ok'],
+  ...failingFor(30, on('n2')),
+];
+
+test('a node that serves other reads must return the key too', () => {
+  expect(readsToRepeat(runOf(failsOnN2)).map(({ call }) => call.key)).toEqual(['a', 'b']);
+  expect(judgeUnreadable(runOf([...failsOnN2, [12, on('n2', 'b'), 'ok']]))?.result).toMatchObject({
+    validity: 'invalid',
+    summary: expect.stringContaining('reads of "a" on n2 failed'),
+  });
+});
+
+test('but not one that has stopped serving, or that refused some keys before the faults', () => {
+  expect(judgeUnreadable(runOf(failsOnN2))).toBeUndefined();
+  const sharded: Entry[] = [...failsOnN2, [2, on('n2'), 'fail'], [12, on('n2', 'b'), 'ok']];
+  expect(judgeUnreadable(runOf(sharded))).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 // Turns the failed assertions in the nodes' logs into assertions like those of the SDKs. A server may catch one, and live on.
 
-import { exceptionName } from '../../core/crash-logs/summarize-exception.ts';
+import { kindOfError } from '../../core/error-kind.ts';
 import type { Assertion } from '../../facts/assertions.ts';
 import type { RecordedFacts } from '../../facts/recorded-facts.ts';
 
@@ -9,11 +9,15 @@ export function loggedAssertions({
 }: Pick<RecordedFacts, 'loggedExceptions'>): readonly Assertion[] {
   return loggedExceptions
     .filter(({ kind }) => kind === 'assertion')
-    .map((exception) => ({
+    .map(({ node, message, count, frames: [frame] }) => ({
       kind: 'always',
-      message: exceptionName(exception),
+      // Users allow it by this name, so it has no line number, and nothing that a shell would read.
+      message: kindOfError(message)
+        .replaceAll(/[^\w]+/g, ' ')
+        .trim(),
+      ...(frame?.file !== undefined && { location: `${frame.file}:${frame.line ?? 0}` }),
       passes: 0,
-      failures: exception.count,
-      example: { node: exception.node, details: exception.message },
+      failures: count,
+      example: { node, details: message },
     }));
 }

@@ -173,5 +173,6 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
   const run = judgedRun({ ...plan, ...more }, history, { exits: [], nodeReturns, ...facts }, false);
   const { nodes } = judgeRecovery(run, [slowFailure({ node: 'n1', f: 'write', usualMs: 3, ms: 3_000 })]);
+  expect(nodes?.result.violations?.[0]?.name).toBe(status === 'violated' ? 'node (slow)' : undefined);
   expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
 });

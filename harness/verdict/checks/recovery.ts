@@ -120,7 +120,7 @@ export function slowFailure(slowdown: Slowdown): Failure {
     kind: 'slow',
     slowdown,
     signature: `"${f}" stayed slow`,
-    detail: `the median latency of "${f}" was ${usualMs} ms before the faults, and still ${ms} ms after the recovery timeout; if that is acceptable, set a limit with --at-most median=DURATION`,
+    detail: `the median latency of "${f}" was ${usualMs} ms before the faults, and still ${ms} ms after the recovery timeout; if that is acceptable, give a test the limit --at-most median=DURATION, or list this in expectedViolations`,
   };
 }
 
@@ -274,6 +274,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     return {
       state: (isUnproven || kind === 'slow') && ruling?.effect === 'valid' ? seen.state : state,
       isBehind: kind === 'stale',
+      isSlow: kind === 'slow',
       outageRuling,
       excused,
       item: itemOfFailure(nodeGoal(node), sentence, ruling),
@@ -286,6 +287,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
   const hasStalled = all.some((failure) => failure.node === undefined);
   const back = {
     isBehind: false,
+    isSlow: false,
     outageRuling: undefined,
     item: met(nodeGoal(node), `${node}: ${seen.detail}`, hasStalled ? noEvidence : restartsOf(node, run)),
   };
@@ -324,7 +326,10 @@ function judgeNodes(returns: readonly ReturnType<typeof judgeReturn>[], isPartOf
   const details: NodesDetails = { down, ...(behind.length > 0 && { behind }) };
   const violated = returns.filter(({ item }) => item.status === 'violated');
   const violations = distinctViolations(
-    violated.map(({ role, item }) => ({ name: role, sentence: item.detail })),
+    violated.map(({ role, isSlow, item }) => ({
+      name: isSlow ? `${role} (slow)` : role,
+      sentence: item.detail,
+    })),
   );
   const but = details.down.length === 0 ? '' : `, except ${details.down.join(', ')}, which need not`;
   const summary = open.join('; ') || `every node is up at the end${but}`;

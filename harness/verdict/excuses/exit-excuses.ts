@@ -101,7 +101,7 @@ export const exitExcuses = [
     id: 'stopping',
     level: 'detail',
     text: {
-      what: 'Any exit after SIGTERM but a failed assertion, and giving up under a restart policy while the cluster stops',
+      what: 'Giving up, other uncaught errors and panics after SIGTERM, and giving up under a restart policy while the cluster stops',
       nodes: 'A node that is being stopped',
       howLong: 'Until it has stopped',
       why:

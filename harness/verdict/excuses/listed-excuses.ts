@@ -72,7 +72,7 @@ export const noFailover = {
     what: 'A test with partitions that has not been through a failover',
     nodes: 'A system of three or more nodes, without `leaderless: true` or `fixedPrimary: true`',
     howLong:
-      'Unless the first failover ran out of time. In a gate or a campaign, one run with a failover is enough.',
+      'Unless the first failover ran out of time, or the leader was cut off for 20 s. In a gate or a campaign, one run with a failover is enough.',
     why: 'No partition cut off a known leader for long, or that leader kept serving.',
   },
 } as const satisfies Excuse;

@@ -198,8 +198,8 @@ export const outageExcuses = [
     effect: 'stall',
     text: {
       what: 'Accepting no write, and failing the final reads of a key',
-      nodes: 'A cluster whose run was stopped, as by a trial’s CPU limit, or had a short `--final-timeout`',
-      howLong: 'Writes: until the recovery timeout. Reads: for 20 s.',
+      nodes: 'A cluster whose run was stopped, as by a trial’s CPU limit',
+      howLong: 'Until the recovery timeout',
       why: 'It might still have recovered.',
     },
     outage: ({ isCutShort }) => isCutShort === true && 'the run ended before the store had used up its time',

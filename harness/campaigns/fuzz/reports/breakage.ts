@@ -51,6 +51,8 @@ const symptoms: readonly (readonly [RegExp, string])[] = [
   [/^no read was served without a write$/, 'serves no reads until a client writes'],
   [/^crash(?:es$|: .*)/s, 'crashes'],
   [/^liveness$/, 'does not recover'],
+  [/^down: .* \(slow\)$/s, 'has a node that stays slow'],
+  [/^acknowledged data cannot be read$/, 'cannot read data that it has acknowledged'],
   [/^(?:nodes$|down: .*)/s, 'has a node that does not recover'],
   [/^(?:property|invariant): (.*)/s, 'violates "$1"'],
   [/^(action|assertion): (.*)/s, 'fails the $1 "$2"'],

@@ -1,6 +1,6 @@
 // What to change so that a gate without a verdict gets one. Pure.
 
-import type { Checklist, ChecklistItem } from '../../../../checkers/checklist.ts';
+import { type Checklist, type ChecklistItem, countsAgainstStore } from '../../../../checkers/checklist.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
@@ -22,7 +22,7 @@ export function gateAdvice(verdict: GateVerdict): readonly string[] {
   const lines = [
     ...tests.filter((test) => !isSkipped(test)).flatMap((test) => adviceOnTest(test) ?? []),
     ...(campaign?.ended === 'never-valid'
-      ? [`fix the adapter or the store, and then ${resume}`]
+      ? [`fix the adapter or the store, and then ${retry(open)}`]
       : adviceOnCampaign(open)),
     ...(isFuzzingOpen ? [resume] : []),
   ];
@@ -32,9 +32,14 @@ export function gateAdvice(verdict: GateVerdict): readonly string[] {
   return [...new Set(lines)].slice(0, maxLines);
 }
 
-function adviceOnTest({ state, attempt }: TestOutcome): string | undefined {
+/** A resumed gate keeps each run that counts against the store. */
+function retry(items: Checklist): string {
+  return countsAgainstStore(items) ? 'run the gate again' : resume;
+}
+
+function adviceOnTest({ state, attempt, checklist }: TestOutcome): string | undefined {
   if (state === 'not-run') return `merge the results of all shards, raise --budget, or ${resume}`;
-  if (state === 'harness-failure') return `fix the harness failure, and then ${resume}`;
+  if (state === 'harness-failure') return `fix the harness failure, and then ${retry(checklist)}`;
   if (state !== 'unknown') return undefined;
   return attempt?.advice ?? 'open the report of each unknown test, whose checklist says what it did not show';
 }
@@ -42,14 +47,14 @@ function adviceOnTest({ state, attempt }: TestOutcome): string | undefined {
 /** An obstacle, or too few trials, usually explains the other items. */
 function adviceOnCampaign(open: Checklist): readonly string[] {
   const causes = open.filter(({ kind, obstacle }) => kind === 'run' || obstacle !== undefined);
-  if (causes.length > 0 || open.length === 0) return causes.map(adviceOnCause);
+  if (causes.length > 0 || open.length === 0) return causes.map((cause) => adviceOnCause(cause, open));
   const faults = open.filter(({ kind }) => kind === 'fault' || kind === 'target').map(({ name }) => name);
   return [faults.length === 0 ? fuzzLonger : `${fuzzLonger}, or leave ${list(faults)} out of the campaign`];
 }
 
-function adviceOnCause({ name, obstacle }: ChecklistItem): string {
+function adviceOnCause({ name, obstacle }: ChecklistItem, open: Checklist): string {
   if (name === 'campaign' && obstacle === 'harness-failure')
-    return `fix the harness failure, and then ${resume}`;
+    return `fix the harness failure, and then ${retry(open)}`;
   if (obstacle !== undefined) return "find out in the campaign's report why some trials reached no verdict";
   if (name === 'shards') return 'merge the results of all shards';
   if (name === 'campaign') return resume;

@@ -55,7 +55,7 @@ export class ExceptionWatch {
       this.#marks ??= this.#nodes.map(sizeOfLog);
   }
 
-  /** Call this before the nodes are stopped, since a shutdown causes exceptions of its own. One that ended a process is left to its exit. */
+  /** An exception that ended a process is left to its exit. */
   collect(reader: ExceptionReader, exits: readonly UnexpectedExit[]): readonly CountedException[] {
     return this.#nodes.flatMap((node, i) => {
       const mark = this.#marks?.[i] ?? sizeOfLog(node);
