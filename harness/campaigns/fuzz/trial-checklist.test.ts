@@ -104,3 +104,11 @@ it('each named target must be hit by some trial', () => {
     /^UNKNOWN: .*kill:db never took effect$/,
   );
 });
+
+it('a failover that a trial waited for in vain stays open, until another trial has one', () => {
+  const failover = { kind: 'situation', name: 'failover' } as const;
+  const lines = [validTrial(1), undecided(2, ['kill'], notShown(failover, 'no other node took over'))];
+  expect(campaignOf(lines).verdict.sentence).toMatch(/^UNKNOWN: .*no other node took over/);
+  const shown = validTrial(3, { checklist: [met(failover, 'n2 took over', oneRun)] });
+  expect(campaignOf([...lines, shown]).verdict.conclusion).toBe('valid');
+});

@@ -1,9 +1,9 @@
-import { writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { type TestArguments, testSyntax } from '../../plan/flags/test-options.ts';
-import { commandDirectory } from '../end-to-end/tool-in-process.fixture.ts';
+import { commandDirectory, runIn } from '../end-to-end/tool-in-process.fixture.ts';
 import { resolveNamedTest } from './named-test.ts';
 
 const adapter = "export default { name: 'mine', start: () => ['true'], read() {}, write() {} };";
@@ -133,4 +133,11 @@ it("a setting for one of a test's environments is left out in the others", async
   expect((await both.start('test', 'a', '--env', 'local', '--dry-run')).exitCode).toBe(0);
   const neither = await project(config({ tests: { a: test } }));
   expect((await neither.start('gate', '--dry-run')).stderr).toContain('--node-memory is for --env docker');
+});
+
+it("a subdirectory of a project does not test the built-in register in place of the project's store", async () => {
+  const { path } = await project({ 'store.mjs': adapter, 'package.json': '{}' });
+  await mkdir(join(path, 'src'));
+  const { stderr } = await runIn(join(path, 'src'), ['gate', 'register', '--dry-run']);
+  expect(stderr).toContain('add --system ../store.mjs');
 });

@@ -17,6 +17,7 @@ require('node:http').createServer((request, response) => {
   response.end();
 }).listen(Number(address.split(':')[1]), address.split(':')[0]);`;
 const adapter = `
+process.loadEnvFile(import.meta.dirname + '/.env');
 const login = { password: process.env.LOGIN };
 const data = new Map();
 let calls = 0;
@@ -36,11 +37,12 @@ it.each(['local', 'sim'])('a gate with --env %s writes the password nowhere', as
   await using place = await workplace();
   await writeFile(join(place.path, 'server.cjs'), server);
   await writeFile(join(place.path, 'store.mjs'), adapter);
+  await writeFile(join(place.path, '.env'), `LOGIN=${password}\n`);
   const flags = `--env ${environment} --nodes 1 --nemesis none --time-limit 10s --rate 50 --fail-fast --without rerun,laps --recovery-timeout 1s --final-timeout 1s`;
   const { all, exitCode } = await execa(
     process.execPath,
     [scriptPath('harness/cli/main.ts'), 'gate', 'register', ...flags.split(' ')],
-    { cwd: place.path, env: { LOGIN: password, TRAIT: 'none' }, all: true, reject: false },
+    { cwd: place.path, env: { TRAIT: 'none' }, all: true, reject: false },
   );
   expect(exitCode, all).toBe(exitCodes.violation);
   expect(all).not.toContain(password);
