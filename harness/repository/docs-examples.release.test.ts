@@ -36,7 +36,7 @@ const files = sections.flatMap(({ blocks }) =>
 let directory = '';
 let bin = '';
 
-const modules = files.map(({ file }) => file).filter((file) => /\.m[jt]s$/.test(file));
+const modules = files.map(({ file }) => file).filter((file) => /\.m?[jt]s$/.test(file));
 
 async function writeSharedFiles(): Promise<void> {
   for (const { file, text } of files) await writeFile(join(directory, file), text);

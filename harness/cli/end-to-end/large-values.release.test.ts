@@ -84,11 +84,9 @@ describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {
     expect(excused.map(({ excuse }) => excuse)).not.toContain('unchecked-follower');
   });
 
-  it('leaves its follower unchecked if it is unreadable, and no append follows', async () => {
-    const { sentence, excused } = await test('opaque', flags);
-    expect(sentence).toMatch(/^VALID/);
-    const event = excused?.find(({ excuse }) => excuse === 'unchecked-follower');
-    expect(event?.signature).toBe('whether n2 caught up after the last heal');
+  it('leaves its follower unknown if it is unreadable, and no append follows', async () => {
+    const { sentence } = await test('opaque', flags);
+    expect(sentence).toMatch(/^UNKNOWN: nothing shows whether n2 caught up .*`appliedIndex`/);
   });
 
   it('is recorded although more is sent at once than the tap holds', async () => {
