@@ -39,7 +39,8 @@ await describeDocker('the keys of a Compose file', (engine) => {
         join(place.path, 'faultline-runs/latest/nodes/constructor-service/log.txt'),
         'utf8',
       );
-      const seen = 'sees: from the host appended / /run: secrets /scratch: / 750 4 127.0.0.7';
+      // The greeting is a secret of the project too, so the log masks it.
+      const seen = 'sees: ************* appended / /run: secrets /scratch: / 750 4 127.0.0.7';
       expect(log.match(/sees: .*/g)?.slice(0, 2)).toEqual([seen, seen]);
       expect(await readFile(join(place.path, 'conf/greeting'), 'utf8')).toBe('from the host\n');
       const copies = await execa('find', ['faultline-runs', '-name', 'server.mjs'], { cwd: place.path });
