@@ -56,7 +56,8 @@ const bugs = {
   'refuses-cas': { restartOf: 'db', workload: 'register' },
   'logs-assertion': {},
   'forgets-old-jobs': { workload: 'actions' },
-  'crashes-at-start': { layout: 'nodes' },
+  // Its rerun does not crash, so no habit may record an event there.
+  'crashes-at-start': { layout: 'nodes', workload: 'register', fault: 'none' },
 } satisfies Record<string, BugTraits>;
 
 const harmlessHabits = {
