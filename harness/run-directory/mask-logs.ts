@@ -1,6 +1,6 @@
 // Masks the secrets in what the nodes of a run have written. Each byte becomes `*`, so that recorded offsets and line numbers stay right.
 
-import { closeSync, openSync, readdirSync, readSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { maskSecrets } from '../core/secrets/known-secrets.ts';
 
@@ -8,29 +8,23 @@ const blockBytes = 2 ** 20;
 /** Longer than any secret's line, so that each is whole in some block. */
 const overlapBytes = 2 ** 14;
 
-/** Call this once the nodes have stopped. Data directories stay as they are. `warn` gets a line for each file that could not be masked. */
+/** Call this once the nodes have stopped. Data directories stay as they are. `warn` gets a line for each file or directory that could not be masked. */
 export function maskLogs(runDirectory: string, warn: (text: string) => void): void {
-  // Faultline's own JSON Lines files were masked before they were written.
-  for (const file of filesIn(join(runDirectory, 'nodes'), 1).filter((path) => !path.endsWith('.jsonl'))) {
-    try {
-      maskFile(file);
-    } catch (error) {
-      warn(`secrets could not be masked in ${file}: ${(error as Error).message}`);
-    }
-  }
+  const nodes = join(runDirectory, 'nodes');
+  if (existsSync(nodes)) maskEntries(nodes, 1, warn);
 }
 
 /** Follows no link, which a node could have pointed anywhere. */
-function filesIn(directory: string, depth: number): readonly string[] {
-  try {
-    return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
-      const path = join(directory, entry.name);
-      if (entry.isFile()) return path;
-      return entry.isDirectory() && depth > 0 ? filesIn(path, depth - 1) : [];
-    });
-  } catch {
-    // The run ended before it had nodes.
-    return [];
+function maskEntries(directory: string, depth: number, warn: (text: string) => void): void {
+  for (const entry of readdirSync(directory, { withFileTypes: true })) {
+    const path = join(directory, entry.name);
+    try {
+      if (entry.isDirectory() && depth > 0) maskEntries(path, depth - 1, warn);
+      // Faultline's own JSON Lines files were masked before they were written.
+      else if (entry.isFile() && !path.endsWith('.jsonl')) maskFile(path);
+    } catch (error) {
+      warn(`secrets could not be masked in ${path}: ${(error as Error).message}`);
+    }
   }
 }
 
