@@ -127,3 +127,20 @@ it('counts the strikes of a stored storm as its faults', async () => {
   const { sentence } = await verdictOf(join(import.meta.dirname, 'testdata/storm-run'));
   expect(sentence).toContain('is linearizable under 2 partitions');
 });
+
+it.each([
+  ['is a violation', [], 'violation'],
+  ['can be allowed by its message', ['assertion:AssertionError-the-cache-is-stale'], 'valid'],
+])('a failed assertion that a node has only logged %s', async (_, allow, conclusion) => {
+  const copy = await mkdtemp(join(tmpdir(), 'faultline-facts-'));
+  onTestFinished(() => rm(copy, { recursive: true }));
+  await cp(stored, copy, { recursive: true });
+  const run = JSON.parse(await readFile(join(copy, 'run.json'), 'utf8'));
+  const message = 'AssertionError: the cache is stale';
+  const loggedExceptions = [{ node: 'db', kind: 'assertion', message, frames: [], count: 1 }];
+  await writeFile(
+    join(copy, 'run.json'),
+    JSON.stringify({ ...run, plan: { ...run.plan, allow }, loggedExceptions }),
+  );
+  expect((await verdictOf(copy)).conclusion).toBe(conclusion);
+});
