@@ -73,7 +73,7 @@ export function knownValues({ config, directory, variables }: ResolvedProject): 
   ].filter((value) => typeof value === 'string');
 }
 
-/** Those of its values that are evidently secrets. */
+/** The project's values whose name, shape or use marks them as secrets. */
 export function secretsOfProject({ config, directory, variables }: ResolvedProject): readonly string[] {
   const services = Object.values(config.services ?? {});
   const settings = [

@@ -36,7 +36,7 @@ export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
         excuse: loggedException.id,
         signature: `${roleOf(exception.node, run)} logged ${exceptionKey(exception)}${exception.recurs === false ? ', before the last heal' : ''}`,
         sentence: exceptionText(exception),
-        reason: `a logged exception is no violation by itself${exception.recurs ? ', although it still occurred after the last heal' : ''}`,
+        reason: `a logged exception is not a violation by itself${exception.recurs ? ', although it still occurred after the last heal' : ''}`,
         count,
         exception,
       })),

@@ -1,4 +1,4 @@
-// Turns the failed assertions in the nodes' logs into assertions like those of the SDKs. A server may catch one, and live on.
+// Converts the failed assertions in the nodes' logs to the SDKs' form. A server may catch such an error and keep running.
 
 import { kindOfError } from '../../core/error-kind.ts';
 import type { Assertion } from '../../facts/assertions.ts';
