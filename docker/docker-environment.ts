@@ -10,6 +10,7 @@ import type { DockerNode } from './docker-node.ts';
 import type { Engine } from './engine/engine.ts';
 import type { Reaper } from './engine/reaper-connection.ts';
 import type { Helper } from './links/helper-container.ts';
+import { followEvents } from './machines/container-watch.ts';
 import { removeFromEngines } from './remove-from-engines.ts';
 
 interface DockerParts {
@@ -41,6 +42,7 @@ export class DockerEnvironment implements Environment {
   /** The reason for each capability that the run needs and an engine lacks. */
   missing: ReadonlyMap<Capability, string> = new Map();
   readonly #parts: DockerParts;
+  readonly #stopWatching: (() => void)[] = [];
   #net: FirewallNet | undefined;
   #isEnding = false;
   #isKept = false;
@@ -78,7 +80,13 @@ export class DockerEnvironment implements Environment {
     return this.nodes.filter((_, index) => answers[index]).map(({ name }) => name);
   }
 
-  /** A helper ended unexpectedly: the engine was restarted, or the container was removed. */
+  /** From now on, a node notices if someone else stops or pauses its container. */
+  async watchNodes(): Promise<void> {
+    const watches = this.nodes.map(({ watch }) => watch);
+    for (const { engine } of this.#parts.places) this.#stopWatching.push(await followEvents(engine, watches));
+  }
+
+  /** The engine is gone, or someone else has interfered with a container. */
   isLost(reason: string, onLost: (reason: string) => void): void {
     if (this.#isEnding || this.#isLost) return;
     this.#isLost = true;
@@ -118,6 +126,7 @@ export class DockerEnvironment implements Environment {
     this.#isEnding = true;
     this.trafficTap?.end('the run ended');
     this.#net?.unwatchTraffic();
+    for (const stop of this.#stopWatching) stop();
     for (const node of this.nodes) node.close();
     try {
       if (this.#isKept) for (const { entry } of places) await ledger.settle(entry);

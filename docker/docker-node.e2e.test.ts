@@ -13,6 +13,7 @@ import { makeVolume } from './engine/make-volume.ts';
 import { currentOwner } from './engine/owner.ts';
 import { describeDocker } from './engine.fixture.ts';
 import { ensureImage } from './images/image.ts';
+import { followEvents } from './machines/container-watch.ts';
 import { Machine } from './machines/machine.ts';
 
 const limits = { SIGKILL: 5_000, SIGTERM: 5_000, SIGINT: 5_000, SIGSTOP: 5_000, SIGCONT: 5_000 };
@@ -25,6 +26,8 @@ await describeDocker('a node in a container', (engine) => {
   const name = `faultline-${run.slice(0, 10)}`;
   const directory = mkdtempSync(join(tmpdir(), 'faultline-node-'));
   const exits: UnexpectedExit[] = [];
+  const losses: string[] = [];
+  let stopWatching: () => void;
   let image: string;
   let node: DockerNode;
   let machine: Machine;
@@ -60,6 +63,7 @@ await describeDocker('a node in a container', (engine) => {
       volume: `${name}-data`,
       labels,
       memoryBytes: 128 * 2 ** 20,
+      onLost: (reason) => losses.push(reason),
     });
     node = await DockerNode.up({
       name: 'n1',
@@ -72,6 +76,7 @@ await describeDocker('a node in a container', (engine) => {
       networkIsGone: () => false,
       onUnexpectedExit: (exit) => exits.push(exit),
     });
+    stopWatching = await followEvents(engine, [node.watch]);
   }, 180_000);
 
   beforeEach(async () => {
@@ -82,9 +87,11 @@ await describeDocker('a node in a container', (engine) => {
     await node.freezer.thaw();
     if ((await node.state()) !== 'dead') await node.signal('SIGKILL');
     exits.length = 0;
+    expect(losses).toEqual([]);
   });
 
   afterAll(async () => {
+    stopWatching();
     node.close();
     await removeRun(engine, run);
     rmSync(directory, { recursive: true, force: true });
@@ -151,7 +158,7 @@ await describeDocker('a node in a container', (engine) => {
     }, soon);
     await node.power.off();
     expect(await node.state()).toBe('dead');
-    expect(await machine.lastEnd()).toMatchObject({ exitCode: 137 });
+    expect((await engine.look(name))?.State).toMatchObject({ ExitCode: 137 });
     await node.power.off();
     await node.power.on();
     await node.start({ argv: ['sh', '-c', 'cat /data/node/kept; sleep 60'] });
@@ -258,8 +265,9 @@ head -c 20000000 /dev/zero >out-large`;
     });
   });
 
-  it('reports a container that exits unexpectedly', async () => {
-    await engine.attempt('kill the container', (docker) => docker.getContainer(name).kill());
+  it('reports a process that takes its container down as crashed, also right after a power fault', async () => {
+    await node.power.off();
+    await node.start({ argv: ['sh', '-c', 'kill 1; sleep 60'] });
     await vi.waitFor(() => expect(exits).toHaveLength(1), soon);
     expect(exits[0]?.lastWords).toMatch(/its container exited/);
     expect(await node.state()).toBe('dead');

@@ -2,6 +2,7 @@
 
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Json } from '../checkers/json.ts';
 import type {
   Address,
   ChangedFiles,
@@ -28,14 +29,17 @@ import { probePort } from '../harness/network/helper/protocol.ts';
 import { cpuShare } from './machines/cgroup.ts';
 import type { ClockRequest } from './machines/clock/clock-request.ts';
 import { type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
+import type { ContainerWatch } from './machines/container-watch.ts';
 import { ImageMachine } from './machines/image-machine.ts';
 import type { LossyDisk } from './machines/lossy-disk.ts';
+import type { Machine } from './machines/machine.ts';
 import { MachineShell } from './machines/machine-shell.ts';
 import { changedFiles, nodeDisk } from './machines/node-disk.ts';
 import { nodeUserId } from './machines/project-mount.ts';
 import { type MonitorParts, ProcessMonitor } from './process-monitor.ts';
 
 interface DockerNodeParts extends MonitorParts {
+  readonly machine: Machine;
   /** Absent unless the run has power faults. */
   readonly lossyDisk?: LossyDisk | undefined;
   /** Absent: all nodes are on one engine. */
@@ -69,6 +73,7 @@ export class DockerNode implements Node {
   readonly logFiles: readonly string[];
   readonly host?: string;
   readonly hasPortProxy = true;
+  readonly watch: ContainerWatch;
   argv: readonly string[] = [];
   readonly #parts: DockerNodeParts;
   readonly #monitor: ProcessMonitor;
@@ -92,6 +97,7 @@ export class DockerNode implements Node {
     if (parts.host !== undefined) this.host = parts.host;
     this.#parts = parts;
     const { machine } = parts;
+    this.watch = machine.watch;
     this.dataDirectory = machine.layout.dataDirectory;
     if (machine instanceof ImageMachine) this.image = this.#imageOf(machine);
     this.disk = nodeDisk({
@@ -327,6 +333,7 @@ export class DockerNode implements Node {
   /** Exits are expected from now on. */
   close(): void {
     this.#monitor.close();
+    this.watch.expect('unwatched');
   }
 
   async #switchOn(): Promise<void> {
@@ -334,7 +341,7 @@ export class DockerNode implements Node {
     attached.stderr.on('data', (chunk: Buffer) => this.#monitor.onOutput(chunk));
     const shell = new MachineShell(this.name, attached, (exit) => void this.#monitor.onProcessExit(exit));
     this.#shell = shell;
-    void attached.closed.then(() => this.#shell === shell && this.#markOff());
+    void attached.closed.then(() => this.#shell === shell && this.#markOff(this.watch.explainExit()));
     const { machine } = this.#parts;
     await machine.prepare(shell);
     if (this.#parts.clock === undefined) return;
@@ -384,10 +391,10 @@ export class DockerNode implements Node {
     this.#isFrozen = false;
   }
 
-  #markOff(): void {
+  #markOff(end?: Promise<Json | undefined>): void {
     this.#shell = undefined;
     this.#isFrozen = false;
-    void this.#monitor.onContainerExit();
+    void this.#monitor.onContainerExit(end);
   }
 
   #onShell(): MachineShell {

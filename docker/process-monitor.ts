@@ -2,17 +2,16 @@
 
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Json } from '../checkers/json.ts';
 import { isPlainStop } from '../harness/core/crash-logs/exit-kind.ts';
 import { crashExcerpt, crashReportBytes } from '../harness/core/crash-logs/process-log.ts';
 import type { NodeName, UnexpectedExit } from '../harness/core/environment.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
 import { outOfMemoryKills } from './machines/cgroup.ts';
-import type { Machine } from './machines/machine.ts';
 import type { MachineShell, ProcessExit } from './machines/machine-shell.ts';
 
 export interface MonitorParts {
   readonly name: NodeName;
-  readonly machine: Machine;
   /** True if the engine is down, in which case an exit is not the system's fault. */
   readonly networkIsGone: () => boolean;
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
@@ -33,8 +32,6 @@ interface MonitoredProcess extends NodeProcess {
 
 /** The log and the exit status arrive through different pipes, so the last lines of the log may come later. */
 const logDelayMs = 100;
-/** When an engine goes down, the network disappears a moment after the containers. */
-const networkLossMs = 2_000;
 
 export class ProcessMonitor {
   /** Resolves when the latest exit has been reported, which takes a moment. */
@@ -101,14 +98,11 @@ export class ProcessMonitor {
     );
   }
 
-  /** The process has ended with its container. */
-  async onContainerExit(): Promise<void> {
+  /** The process has ended with its container. `end` says how, unless Faultline or someone else has ended the container. */
+  async onContainerExit(end?: Promise<Json | undefined>): Promise<void> {
     if (this.#takeExited()?.isExitExpected !== false) return;
-    for (let waitedMs = 0; waitedMs < networkLossMs; waitedMs += 100) {
-      if (this.#parts.networkIsGone()) return;
-      await sleep(100);
-    }
-    const how = await this.#parts.machine.lastEnd().catch(() => 'the engine is gone');
+    const how = await end;
+    if (how === undefined || this.#parts.networkIsGone()) return;
     this.#report({ code: null, signal: null }, `its container exited: ${JSON.stringify(how)}`);
   }
 

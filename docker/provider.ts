@@ -117,7 +117,8 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
       ...images.versions,
     },
   });
-  const parts: Parts = { wanted, options, engineOf, labelled, prefix, directory, images, containers };
+  const onLost = (reason: string): void => environment.isLost(reason, wanted.onLost ?? note);
+  const parts: Parts = { wanted, options, engineOf, labelled, prefix, directory, images, containers, onLost };
   try {
     const isIpv4Only = containers !== undefined;
     const network = await makeNetwork(engines, {
@@ -129,9 +130,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     const { disks, whyNoPower } = await makeDisks(parts);
     stopwatch.lap('network');
     throwIfAborted(signal);
-    const helpers = await startHelpers(parts, network, disks.length > 0, (reason) =>
-      environment.isLost(reason, wanted.onLost ?? note),
-    );
+    const helpers = await startHelpers(parts, network, disks.length > 0);
     stopwatch.lap('helpers');
     throwIfAborted(signal);
     environment.net = createNet(nodes, helpers);
@@ -146,6 +145,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
       namesHosts: others.length > 0,
       tap,
     });
+    await environment.watchNodes();
     const missing = await probeCgroups(environment.nodes, wanted.needs ?? []);
     environment.missing = whyNoPower === undefined ? missing : new Map([...missing, ['power', whyNoPower]]);
     stopwatch.lap('nodes');

@@ -61,6 +61,7 @@ export interface Parts {
   readonly directory: string;
   readonly images: RunImages;
   readonly containers: NodeSoftware['containers'];
+  readonly onLost: (reason: string) => void;
 }
 
 /** The numbers of a node's ports inside its container. */
@@ -123,9 +124,8 @@ export async function startHelpers(
   parts: Parts,
   network: string,
   hasDisks: boolean,
-  onLost: (reason: string) => void,
 ): Promise<readonly Helper[]> {
-  const { wanted, engineOf, labelled, directory, images, containers } = parts;
+  const { wanted, engineOf, labelled, directory, images, containers, onLost } = parts;
   const needsToolbox = images.own.length > 0;
   await Promise.all(
     (needsToolbox ? wanted.nodes : []).map((name) =>
@@ -219,6 +219,7 @@ export async function startNodes(
         helper: helper.container,
         volume: volumeOf(parts, name),
         labels: labelled('node', name),
+        onLost: parts.onLost,
         hasClockBinary: clock !== undefined && clock.whyFaketime === undefined,
         ...(options.memoryMiB === undefined ? {} : { memoryBytes: options.memoryMiB * 2 ** 20 }),
       };

@@ -8,11 +8,12 @@ import { EnvironmentError } from '../../harness/core/errors.ts';
 import { all } from '../../harness/core/settle-all.ts';
 import { whyNoSyscallFault } from '../../harness/core/syscall-faults.ts';
 import { FirewallNet } from '../../harness/network/links/firewall-net.ts';
+import { type ContainerEvent, watchContainers } from '../engine/container-events.ts';
 import type { Engine } from '../engine/engine.ts';
 import { nodeLabel, roleLabel } from '../engine/labels.ts';
 import type { Reaper } from '../engine/reaper-connection.ts';
+import { changedFromOutside } from '../machines/container-watch.ts';
 import { AttachedNode, type AttachedNodeParts } from './attached-node.ts';
-import { type ContainerEvent, watchContainers } from './container-events.ts';
 import { JoinedHelper } from './joined-helper.ts';
 import type { Target } from './target.ts';
 import { type ClockMethod, faketimeClock, patchedClock, TargetClock } from './target-clock.ts';
@@ -133,7 +134,7 @@ export class AttachedEnvironment implements Environment {
     if (node === undefined) return;
     if (what === 'die') node.onExit(exitCode, () => this.#lastWords(id));
     else if (what === 'start') await node.onStart();
-    else this.#isLost(`the container ${node.target.container} was removed`);
+    else if (what === 'destroy') this.#isLost(changedFromOutside(node.target.container, 'removed'));
   }
 
   /** The tail of the container's log; undefined if the container was removed. */

@@ -2,7 +2,6 @@
 // on a volume, and runs the shell from machine-script.ts.
 
 import type Dockerode from 'dockerode';
-import type { Json } from '../../checkers/json.ts';
 import type { Command } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { quoted, type Shell } from '../../harness/core/process/shell.ts';
@@ -13,6 +12,7 @@ import { memoryLimitBytes } from './cgroup.ts';
 import { copyClockBinary } from './clock/clock-in-container.ts';
 import { defaultClockSocket } from './clock/node-clock.ts';
 import { ContainerFiles } from './container-files.ts';
+import { ContainerWatch } from './container-watch.ts';
 import { machineScript } from './machine-script.ts';
 import { filesIn, nodeUserId, type ProjectMount, projectAccess } from './project-mount.ts';
 
@@ -29,6 +29,8 @@ export interface MachineParts {
   /** The kernel kills processes that use more memory. */
   readonly memoryBytes?: number;
   readonly hasClockBinary?: boolean;
+  /** Called if someone else removes, stops or pauses the container, or if the engine is gone. */
+  readonly onLost: (reason: string) => void;
 }
 
 export interface MachineLayout {
@@ -61,12 +63,14 @@ export class Machine {
     clockSocket: defaultClockSocket,
   };
   readonly files: ContainerFiles;
+  readonly watch: ContainerWatch;
   readonly #parts: MachineParts;
   #isReadOnly = false;
 
   constructor(parts: MachineParts) {
     this.#parts = parts;
     this.files = new ContainerFiles(parts.engine, parts.container);
+    this.watch = new ContainerWatch(parts.engine, parts.container, parts.onLost);
   }
 
   /** Creates the container without starting it. */
@@ -85,6 +89,7 @@ export class Machine {
         ...(memoryBytes === undefined ? {} : { Memory: memoryBytes, MemorySwap: memoryBytes }),
       },
     });
+    this.watch.expect('stopped');
     if (this.#parts.hasClockBinary === true) await copyClockBinary(engine, container);
   }
 
@@ -159,12 +164,15 @@ export class Machine {
   }
 
   /** Starts the container. */
-  on(): Promise<Attached> {
-    return startAttached(this.#parts.engine, this.#parts.container);
+  async on(): Promise<Attached> {
+    const attached = await startAttached(this.#parts.engine, this.#parts.container);
+    this.watch.expect('running');
+    return attached;
   }
 
   /** Kills the container. Resolves when the engine reports that it has ended. */
   async off(): Promise<void> {
+    this.watch.expect('stopped');
     await endContainer(this.#parts.engine, this.#parts.container);
   }
 
@@ -173,11 +181,13 @@ export class Machine {
   }
 
   async freeze(): Promise<void> {
+    this.watch.expect('frozen');
     await freezeContainer(this.#parts.engine, this.#parts.container);
   }
 
   async thaw(): Promise<void> {
     await this.#act('thaw', (container) => container.unpause());
+    this.watch.expect('running');
   }
 
   /** `share` of one CPU; undefined removes the limit. */
@@ -192,16 +202,11 @@ export class Machine {
   async recreate(readOnly = this.#isReadOnly): Promise<void> {
     await this.off();
     await this.files.exclusively(async () => {
+      this.watch.expect('unwatched');
       await this.#act('remove', (container) => container.remove({ force: true }));
       this.#isReadOnly = readOnly;
       await this.create();
     });
-  }
-
-  /** The state of the ended container, for reports. */
-  async lastEnd(): Promise<Json> {
-    const { OOMKilled, ExitCode, Error: reason } = await this.#state();
-    return { exitCode: ExitCode, outOfMemory: OOMKilled, ...(reason === '' ? {} : { reason }) };
   }
 
   async #state() {
