@@ -119,7 +119,7 @@ async function create(engine: Engine, target: Target, options: JoinOptions): Pro
         'KILL',
         ...(options.patchesClock ? ['SYS_PTRACE', 'DAC_OVERRIDE'] : []),
       ],
-      SecurityOpt: [...settings.HostConfig.SecurityOpt, 'label=disable'],
+      SecurityOpt: [...settings.HostConfig.SecurityOpt, ...securityOptionsFor(target)],
       Binds: options.limitsCpu ? [`/sys/fs/cgroup:${cgroupMount}`] : [],
     },
   };
@@ -130,6 +130,15 @@ async function create(engine: Engine, target: Target, options: JoinOptions): Pro
     throw error;
   }
   if (options.patchesClock) await copyClockBinary(engine, name);
+}
+
+/**
+ * An engine's default AppArmor profile lets a process signal and trace only processes under the same profile (see `baseTemplate` in
+ * moby/profiles). The helper keeps that profile where it can, because it also protects the host's processes from the helper. Hosts
+ * without AppArmor or SELinux ignore these options.
+ */
+export function securityOptionsFor({ hasDefaultProfile }: Target): readonly string[] {
+  return hasDefaultProfile ? ['label=disable'] : ['label=disable', 'apparmor=unconfined'];
 }
 
 /** Throws EnvironmentError if a run already holds the container. */

@@ -1,5 +1,6 @@
 import type Dockerode from 'dockerode';
 import { expect, test } from 'vitest';
+import { securityOptionsFor } from './joined-helper.ts';
 import { commonNetwork, describeTarget, portNumber, targetOf } from './target.ts';
 
 const id = 'a'.repeat(64);
@@ -69,4 +70,14 @@ test('the port for clients is given, or the only one that the containers expose'
   expect(portNumber('client', { client: 2379 }, [target])).toBe(2379);
   expect(portNumber('client', {}, [{ ...target, exposedPorts: [5000] }])).toBe(5000);
   expect(() => portNumber('client', {}, [target])).toThrow('--client-port, such as 2379 or 2380');
+});
+
+test.each([
+  ['docker-default', ['label=disable']],
+  // Docker shows this profile for a privileged container too.
+  ['unconfined', ['label=disable', 'apparmor=unconfined']],
+  ['my-store', ['label=disable', 'apparmor=unconfined']],
+  ['', ['label=disable', 'apparmor=unconfined']],
+])('a container with the AppArmor profile %j gets a helper with %j', (AppArmorProfile, options) => {
+  expect(securityOptionsFor(targetOf('db1', facts({}, {}, { AppArmorProfile })))).toEqual(options);
 });

@@ -33,6 +33,8 @@ export interface Target {
   readonly stopSignal: string;
   /** How long the engine waits after the stop signal before it kills the process. */
   readonly stopTimeoutMs: number;
+  /** Whether it runs under Docker's default AppArmor profile. A privileged container does not. */
+  readonly hasDefaultProfile: boolean;
   readonly labels: Readonly<Record<string, string>>;
   /** The environment variables of its first process. */
   readonly variables: Readonly<Record<string, string>>;
@@ -86,6 +88,7 @@ export function targetOf(
     guests: surroundings.guests,
     stopSignal: String(stopping.StopSignal || 'SIGTERM'),
     stopTimeoutMs: (stopping.StopTimeout ?? defaultStopTimeoutS) * 1_000,
+    hasDefaultProfile: facts.AppArmorProfile === 'docker-default',
     labels: Config.Labels,
     variables: Object.fromEntries(
       (Config.Env ?? []).map((line) => [line.replace(/=.*/s, ''), line.replace(/^[^=]*=/, '')]),
