@@ -33,11 +33,16 @@ function specialText(name: string, value: Json): string | undefined {
       return items.map(plainText).join('/');
     case 'edn/tagged':
       return `#${plainText(items[0] as Json)} ${ednText(items[1] as Json)}`;
+    case 'edn/regex':
+      return `#"${plainText(value)}"`;
+    case 'edn/var':
+      return `#'${plainText(value)}`;
     case 'edn/string':
       return canonicalJson(value);
     case 'edn/double':
     case 'edn/decimal':
     case 'edn/integer':
+    case 'edn/keyword':
     case 'edn/symbol':
     case 'edn/character':
       return plainText(value);

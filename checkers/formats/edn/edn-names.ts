@@ -3,7 +3,7 @@
 const nameCharacter = String.raw`[^\s\p{Cc}\p{Cs},()[\]{}"\\;@^\x60~]`;
 const keywordPattern = new RegExp(`^:(?!:)${nameCharacter}*(?![:/])${nameCharacter}$`, 'u');
 const symbolPattern = new RegExp(
-  `^(?![:#'0-9]|[+-][0-9])(?:/|${nameCharacter}*(?![:/])${nameCharacter})$`,
+  `^(?![:#'0-9]|[+-][0-9])(?:/|${nameCharacter}*(?![:/])${nameCharacter}(?://)?)$`,
   'u',
 );
 

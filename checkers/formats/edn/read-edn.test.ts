@@ -73,14 +73,16 @@ describe('readEdn', () => {
     ['::a', '1:1: found "::a"; expected a keyword such as :read or :name/timeout'],
     ['1e999', '1:1: the number 1e999 is too large for a double'],
     ['017', '1:1: found "017"; expected a number such as 3, -1, 2.5 or 1/2'],
-    ['9007199254740993/2', '1:1: found "9007199254740993/2"; expected a number such as 3, -1, 2.5 or 1/2'],
+    ['1/0', '1:1: found "1/0"; expected a number such as 3, -1, 2.5 or 1/2'],
     [
       String.raw`"\q"`,
       String.raw`1:1: invalid escape "\\q" in a string; expected \" \\ \n \t \r \b \f or \u with four digits`,
     ],
     [String.raw`\abc`, String.raw`1:1: found "\\abc"; expected a character such as \a, \newline or \u0041`],
     ['##Nope', '1:1: found "##Nope"; expected an EDN form'],
-    ['#"re"', String.raw`1:1: found "#\"re\""; after "#", expected {, _, #Inf, :namespace{ or a tag`],
+    ['#(f)', `1:1: found "#(f)"; after "#", expected {, ", ', _, #Inf, :namespace{ or a tag`],
+    ['#"re', '1:1: unterminated string; expected a closing quote'],
+    ["#'1", `1:1: found "#'1"; expected an EDN form`],
     ['[#a]', '1:4: found "]" after "the tag #a"; expected an EDN form'],
     ['\u0000', String.raw`1:1: found "\u0000"; expected an EDN form`],
   ])('rejects %j with its place', (text, message) => {
@@ -93,6 +95,39 @@ describe('readEdn', () => {
     }
     expect(complaint('9'.repeat(1_000_000))).toMatch(/^1:1: the number 9{40}… is too long/);
     expect(readEdn(`"${'\\n'.repeat(500_000)}"`)).toEqual(['\n'.repeat(500_000)]);
+  });
+});
+
+describe("what Clojure's prn writes beyond EDN", () => {
+  const forms: [string, Json][] = [
+    [String.raw`#"timed? out\d+"`, { 'edn/regex': String.raw`timed? out\d+` }],
+    [String.raw`#"\Qa\E\"\Qb\E\\"`, { 'edn/regex': String.raw`\Qa\E\"\Qb\E\\` }],
+    ['#"[a) ]"', { 'edn/regex': '[a) ]' }],
+    ['#""', { 'edn/regex': '' }],
+    ["#'clojure.core/map", { 'edn/var': 'clojure.core/map' }],
+    ["#'clojure.core//", { 'edn/var': 'clojure.core//' }],
+    [':rabbit@n1', { 'edn/keyword': ':rabbit@n1' }],
+    [':http://n1:2379/', { 'edn/keyword': ':http://n1:2379/' }],
+    ['-1/12345678901234567890', { 'edn/ratio': [-1, '12345678901234567890'] }],
+  ];
+
+  it.each(forms)('%s is read, and written back', (text, form) => {
+    expect(readEdn(text)).toEqual([form]);
+    expect(ednText(form)).toBe(text);
+  });
+
+  it.each(forms)('%s is read as a value and in an exception', async (text, form) => {
+    const lines = `{:process 0, :type :invoke, :f :write, :value ${text}}
+{:process 0, :type :info, :f :write, :value ${text}, :exception {:data {:pattern ${text}}}}\n`;
+    const { history } = await readHistory([Buffer.from(lines)], 'history.edn');
+    expect([...history].map(({ value }) => value)).toEqual([form, form]);
+  });
+
+  it('a pattern with a line break is written on one line', () => {
+    const forms = readEdn('#"a\nb"');
+    expect(forms).toEqual([{ 'edn/regex': 'a\nb' }]);
+    expect(ednText(forms)).not.toContain('\n');
+    expect(readEdn(ednText(forms))).toEqual([forms]);
   });
 });
 

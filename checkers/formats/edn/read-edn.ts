@@ -1,5 +1,6 @@
 // Reads EDN as JSON values. Values that both formats have stay as they are, a keyword becomes the string ":name", lists become
-// arrays, and other forms become an object with one member such as {"edn/set": [1, 2]}.
+// arrays, and other forms become an object with one member such as {"edn/set": [1, 2]}. Jepsen writes histories with Clojure's
+// `prn`, so this also reads what that adds to EDN, such as regular expressions and vars.
 
 import { FormatError } from '../../history/history-file-error.ts';
 import type { Json } from '../../json.ts';
@@ -102,7 +103,7 @@ export class EdnReader {
       case '}':
         throw new FormatError(`found an unmatched "${character}"; expected an EDN form`);
       case '"':
-        return this.#string();
+        return this.#quoted(1, readString);
       case '\\':
         return this.#character();
       case '#':
@@ -134,16 +135,17 @@ export class EdnReader {
     }
   }
 
-  #string(): Json {
+  /** A string or a regular expression. `read` gets the text between the quotes, and `length` is that of the opening. */
+  #quoted(length: number, read: (raw: string) => Json): Json {
     const text = this.#text;
-    const start = this.at + 1;
+    const start = this.at + length;
     stringEnd.lastIndex = start;
     for (let match = stringEnd.exec(text); match !== null; match = stringEnd.exec(text)) {
       if (match[0] === '\\') {
         stringEnd.lastIndex++;
         continue;
       }
-      const value = readString(text.slice(start, match.index));
+      const value = read(text.slice(start, match.index));
       this.at = match.index + 1;
       return value;
     }
@@ -177,20 +179,21 @@ export class EdnReader {
     return form;
   }
 
-  /** Reads a form that begins with `#`: a set, a symbolic value, a map whose keys have a namespace, or a tagged form. */
+  /** Reads a form that begins with `#`: a set, a regular expression, a symbolic value, a var, a map whose keys have a namespace, or a tagged form. */
   #hash(depth: number): Json {
     const next = this.#text[this.at + 1];
     if (next === '{') return this.#bracket(depth, 2, '}', setOf);
+    if (next === '"') return this.#quoted(2, (pattern) => ({ 'edn/regex': pattern }));
     const token = this.#tokenTo(this.at + 1);
     const name = token.slice(2);
-    if (next === '#') return this.#token();
+    if (next === '#' || next === "'") return this.#token();
     if (next === ':' && isSymbolText(name) && this.#text[this.at + token.length] === '{')
       return this.#bracket(depth, token.length + 1, '}', (items) => mapOf(items, name));
     const tag = token.slice(1);
     if (isSymbolText(tag))
       return { 'edn/tagged': [tag, this.#formAfterPrefix(depth, token.length, `the tag ${token}`)] };
     const found = quoted(this.#text.slice(this.at, this.at + 12));
-    throw new FormatError(`found ${found}; after "#", expected {, _, #Inf, :namespace{ or a tag`);
+    throw new FormatError(`found ${found}; after "#", expected {, ", ', _, #Inf, :namespace{ or a tag`);
   }
 }
 

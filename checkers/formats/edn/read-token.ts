@@ -12,6 +12,8 @@ const integerPattern = /^[+-]?(?:0|[1-9][0-9]*|0[xX][0-9a-fA-F]+)N?$/;
 const doublePattern = /^[+-]?[0-9]+(?:\.[0-9]*(?:[eE][+-]?[0-9]+)?|[eE][+-]?[0-9]+)$/;
 const decimalPattern = /^[+-]?[0-9]+(?:\.[0-9]*)?(?:[eE][+-]?[0-9]+)?M$/;
 const ratioPattern = /^([+-]?[0-9]+)\/([1-9][0-9]*)$/;
+/** Clojure makes a keyword of any string, such as the key `rabbit@n1` of a JSON reply, and prints it as it is. */
+const printedKeywordPattern = /^:(?!:)[^\p{Cc}\p{Cs}]+$/u;
 /** The maximum length of numbers that are kept as text. */
 const maxDigits = 400;
 
@@ -31,6 +33,8 @@ export function readToken(token: string): Json {
   if (/^[+-]?[0-9]/.test(token)) return readNumber(token);
   if (isKeywordText(token)) return token;
   if (isSymbolText(token)) return { 'edn/symbol': token };
+  if (token.startsWith("#'") && isSymbolText(token.slice(2))) return { 'edn/var': token.slice(2) };
+  if (printedKeywordPattern.test(token)) return { 'edn/keyword': token };
   const allowed = token.startsWith(':') ? 'a keyword such as :read or :name/timeout' : 'an EDN form';
   throw new FormatError(`found ${quoted(token)}; expected ${allowed}`);
 }
@@ -44,8 +48,9 @@ function readNumber(token: string): Json {
   }
   if (doublePattern.test(token)) return readDouble(token);
   if (decimalPattern.test(token)) return { 'edn/decimal': token.slice(0, -1) };
-  const ratio = ratioPattern.exec(token)?.slice(1).map(Number);
-  if (ratio?.every(Number.isSafeInteger) === true) return { 'edn/ratio': ratio };
+  const ratio = ratioPattern.exec(token)?.slice(1);
+  if (ratio !== undefined)
+    return { 'edn/ratio': ratio.map((part) => (Number.isSafeInteger(Number(part)) ? Number(part) : part)) };
   throw new FormatError(`found ${quoted(token)}; expected a number such as 3, -1, 2.5 or 1/2`);
 }
 

@@ -63,6 +63,11 @@ function specialText(name: string, value: Json, written: Written): string {
       return characterText(text);
     case 'edn/decimal':
       return `${text}M`;
+    case 'edn/regex':
+      // A pattern's characters cannot be escaped without changing its text.
+      return /[\p{Cc}\p{Cs}]/u.test(text) ? '' : `#"${text}"`;
+    case 'edn/var':
+      return `#'${text}`;
     case 'edn/ratio':
       return items.map(plainText).join('/');
     case 'edn/set':
