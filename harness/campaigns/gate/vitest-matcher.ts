@@ -3,11 +3,14 @@
 import { expect } from 'vitest';
 import { type Checked, verdictOf } from './assert-linearizable.ts';
 
-declare module 'vitest' {
-  // oxlint-disable-next-line typescript/no-explicit-any -- the declaration has to agree with Vitest's
-  interface Matchers<T = any> {
-    /** Passes on a valid verdict, and with `.not` on a violation. An unknown verdict fails both ways. */
-    toBeLinearizable(): T;
+// Vitest's own `Matchers` has other type parameters in each major version, and a declaration must repeat them exactly. Its
+// assertions also have the members of Chai's, which has none.
+declare global {
+  namespace Chai {
+    interface Assertion {
+      /** Passes on a valid verdict, and with `.not` on a violation. An unknown verdict fails both ways. */
+      toBeLinearizable(): void;
+    }
   }
 }
 
