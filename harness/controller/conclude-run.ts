@@ -45,7 +45,7 @@ export async function concludeRun(
   for (const problem of faultProblems(history)) state.problems.push(problem);
   state.problems.push(...hiddenReadProblems(history, summary));
 
-  const checks = gatherChecks(plan, state, measures === undefined || state.ending.aborted);
+  const checks = gatherChecks(plan, state, measures === undefined || state.isCutShort);
   const timeMs = Math.min(state.signal.aborted ? interruptedCheckMs : Infinity, plan.checkTimeoutMs);
   const newBudget = (): Budget => budget({ timeMs, memoryBytes: plan.checkMemoryBytes });
   // A simulated controller's clock stands still while it computes. What it leaves undecided is checked outside the simulation, and

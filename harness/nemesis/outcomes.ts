@@ -36,5 +36,9 @@ export function joinReasons(
   wanted: FaultOutcome['status'],
 ): string {
   const some = outcomes.filter(([, { status }]) => status === wanted);
-  return some.map(([name, { reason }]) => `${name}: ${reason ?? wanted}`).join('; ') || 'no node was chosen';
+  // An environment's error already names its node.
+  const named = some.map(([name, { reason = wanted }]) =>
+    reason.startsWith(`${name}: `) ? reason : `${name}: ${reason}`,
+  );
+  return named.join('; ') || 'no node was chosen';
 }

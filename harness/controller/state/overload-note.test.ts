@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { overload, overloadNote } from './overload-note.ts';
+import { overload, overloadNote, stallNote } from './overload-note.ts';
 
 it('reports the load and what to reduce, only if the machine is overloaded', () => {
   expect(overloadNote(overload(36.4, 2))).toMatch(
@@ -19,4 +19,9 @@ it.each([
   expect(overloadNote(overload(36, 2), [{ stage: 'environment', ...problem }]) !== undefined).toBe(
     isSuspected,
   );
+});
+
+it('names a stall that is long enough to cause a timeout', () => {
+  expect(stallNote(10_020)).toMatch(/^the harness stalled for 10 s, which may be the cause/);
+  expect(stallNote(400)).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-// Suggests machine overload as a possible cause when a run fails or is inconclusive.
+// Suggests machine overload, or a stall of the controller, as a possible cause when a run fails or is inconclusive.
 
 import { availableParallelism, loadavg } from 'node:os';
 import { plural } from '../../../checkers/plural.ts';
@@ -28,4 +28,13 @@ export function overloadNote(
   const texts = problems.flatMap(({ message, log = [] }) => [message, ...log]);
   if (texts.some((text) => resourceError.test(text))) return undefined;
   return found && `${found}, which may be the cause; stop other processes, or use fewer --nodes or --env sim`;
+}
+
+/** The shortest timeout of a fault, that of SIGSTOP. */
+const minStallMs = 2_000;
+
+/** `longestMs`: the longest stall of the event loop during the operations. Undefined if it cannot have caused a timeout. */
+export function stallNote(longestMs = 0): string | undefined {
+  if (longestMs < minStallMs) return undefined;
+  return `the harness stalled for ${Math.round(longestMs / 1_000)} s, which may be the cause; this happens if its process is stopped, its machine sleeps, or the adapter blocks the event loop`;
 }

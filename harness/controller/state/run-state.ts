@@ -40,7 +40,7 @@ import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
 import { ClientBugs } from '../../verdict/notes/client-bugs.ts';
 import { type FailFast, failFast } from './fail-fast.ts';
 import { maskOp } from './mask-op.ts';
-import { overload, overloadNote } from './overload-note.ts';
+import { overload, overloadNote, stallNote } from './overload-note.ts';
 import { type Interruption, isLostWithJob, isStoppedWithJob } from './stopped-job.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
 import type { UncaughtErrors } from './uncaught-errors.ts';
@@ -103,6 +103,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   #interruption: Interruption | undefined;
   readonly #stopListening: Disposable | undefined;
   #isComplete = false;
+  /** The operations have reached their planned end. */
+  #hasOperatedFully = false;
   readonly #plan: TestPlan;
   readonly #history = new HistoryBuilder();
   readonly #loss = new AbortController();
@@ -264,6 +266,17 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#problem.abort();
   }
 
+  /** Call it when the operations are over. An interruption after that leaves the history complete. */
+  endOperations(): void {
+    this.#hasOperatedFully = !this.ending.aborted;
+  }
+
+  /** Whether the run has ended before its history was complete, or for a reason that puts the history in doubt. */
+  get isCutShort(): boolean {
+    const isLateInterruption = this.#hasOperatedFully && this.signal.aborted && !this.isAborted;
+    return this.ending.aborted && !isLateInterruption;
+  }
+
   /** Ends the run for a crash during its start, or with --stop-on-crash. */
   endForCrash(): void {
     this.#crash.abort();
@@ -334,7 +347,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const { messageCounts, heldAtEnd } = this.facts;
     this.#noteEffectsOfSignal();
     const interrupted = this.signal.aborted;
-    const partial = this.ending.aborted || measures === undefined;
+    const partial = this.isCutShort || measures === undefined;
     this.#isComplete = !partial;
     const endedEarly = maskTexts(this.failFast?.found());
     const verdict = conclude({
@@ -351,7 +364,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     });
     const notes = maskTexts([
       ...this.#warnings,
-      ...this.#causes(verdict),
+      ...this.#causes(verdict, measures),
       ...this.#blockedNotes(verdict),
       ...remarks,
       ...this.#clientBugs.notes(),
@@ -384,13 +397,14 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     };
   }
 
-  /** Suggests overload as the cause of a slow run, except in virtual time, which load cannot affect. */
-  #causes({ conclusion }: Verdict): readonly string[] {
+  /** Suggests a stall or overload as the cause of a slow run, except in virtual time, which load cannot affect. */
+  #causes({ conclusion }: Verdict, measures: HarnessMeasures | undefined): readonly string[] {
     const failed = this.#stages.find(({ stage }) => stage === this.failedStage);
     const wasSlow =
       conclusion === 'unknown' || (this.problems.length > 0 && (failed?.ms ?? Infinity) >= minSlowStageMs);
     if (!wasSlow || traitsOf(this.#plan.summary.environment).hasVirtualTime) return [];
-    return [overloadNote(overload(), this.problems) ?? []].flat();
+    const notes = [stallNote(measures?.eventLoopLagMs.max), overloadNote(overload(), this.problems)];
+    return notes.filter((note) => note !== undefined);
   }
 
   /** Many stores try to reach some host and work without it, so this is said only if the store failed to start or to serve. */
