@@ -61,7 +61,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ["20.19", "22", "24", "26"]
+        node: ["20.19", "22.12", "24", "26"]
         stages: [fast pack, slow, e2e]
         # The stages that `.ci/run --all` adds.
         include:

@@ -70,13 +70,14 @@ it.concurrent.for([
 it.concurrent.for([
   ['pause', 'frozen', paused],
   ['destroy', 'unwatched', undefined],
-] as const)("a late %s event is not mistaken for Faultline's next change", async ([event, next, state], {
-  expect,
-}) => {
-  const { watch, losses } = watching(() => {
-    watch.expect(next);
-    return state;
-  });
-  await watch.onEvent(event);
-  expect(losses).toEqual([]);
-});
+] as const)(
+  "a late %s event is not mistaken for Faultline's next change",
+  async ([event, next, state], { expect }) => {
+    const { watch, losses } = watching(() => {
+      watch.expect(next);
+      return state;
+    });
+    await watch.onEvent(event);
+    expect(losses).toEqual([]);
+  },
+);

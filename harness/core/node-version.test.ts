@@ -1,10 +1,10 @@
 // Versions of Node.js that lack what Faultline uses are refused in one line, whatever would fail on them first.
 
 import { readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { nodeVersionError, supportedNodes } from './node-version.ts';
+import { isSupportedNode, nodeVersionError, supportedNodes, supportedNodesText } from './node-version.ts';
 import { scriptPath } from './process/script-path.ts';
 
 /** Run before the program: it sees this version, and no export that newer versions added. */
@@ -13,33 +13,67 @@ const asOldNode = (version: string): readonly string[] => [
   `data:text/javascript,Object.defineProperty(process,'versions',{value:{...process.versions,node:'${version}'}})`,
 ];
 
-describe('the supported versions of Node.js', () => {
-  it.each(['20.19.0', '20.20.2', '22.2.0', '22.12.0', '23.0.0', '24.0.0', '30.1.0'])(
-    '%s is supported',
-    (version) => {
-      expect(nodeVersionError(version)).toBeUndefined();
-    },
-  );
+const root = new URL('../../', import.meta.url);
+const read = (name: string): string => readFileSync(new URL(name, root), 'utf8');
 
-  it.each(['16.20.2', '18.20.4', '20.0.0', '20.18.3', '21.7.3', '22.0.0', '22.1.0'])(
+interface Manifest {
+  readonly engines?: { readonly node?: string };
+}
+
+/** The packages in the lock file, this one included, whose `engines` exclude one of the versions. */
+async function packagesRefusing(versions: readonly string[]): Promise<readonly string[]> {
+  const engines = ':attr(engines, [node])';
+  const query = versions.map((version) => `${engines}:not(:semver(${version}, ${engines}))`).join(', ');
+  const { stdout } = await execa('npm', ['query', '--package-lock-only', query], {
+    cwd: fileURLToPath(root),
+  });
+  return (JSON.parse(stdout) as { readonly name: string }[]).map(({ name }) => name);
+}
+
+describe('the supported versions of Node.js', () => {
+  it.each(['20.19.0', '20.20.2', '22.12.0', '22.22.3', '24.0.0', '30.1.0'])('%s is supported', (version) => {
+    expect(nodeVersionError(version)).toBeUndefined();
+  });
+
+  it.each(['16.20.2', '18.20.4', '20.0.0', '20.18.3', '21.7.3', '22.0.0', '22.11.0', '23.11.1'])(
     '%s is refused',
     (version) => {
       expect(nodeVersionError(version)).toBe(
-        `this is Node.js ${version}; Faultline needs Node.js 20.19 or newer (except 21, 22.0 and 22.1)`,
+        `this is Node.js ${version}; Faultline needs Node.js 20.19+, 22.12+ or 24+`,
       );
     },
   );
 
   it('are those that package.json and its lock file state', () => {
-    const read = (name: string): { readonly engines: { readonly node: string } } =>
-      JSON.parse(readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')) as never;
-    const lock = read('package-lock.json') as unknown as {
-      packages: Record<string, ReturnType<typeof read>>;
-    };
-    expect([read('package.json'), lock.packages['']].map((each) => each?.engines.node)).toEqual([
-      supportedNodes,
-      supportedNodes,
-    ]);
+    const { packages } = JSON.parse(read('package-lock.json')) as { packages: Record<string, Manifest> };
+    const manifests = [JSON.parse(read('package.json')) as Manifest, packages['']];
+    expect(manifests.map((each) => each?.engines?.node)).toEqual([supportedNodes, supportedNodes]);
+  });
+
+  // npm silently leaves out an optional package, such as a native binding, on a version outside its `engines`.
+  it('are supported by every package in the lock file', async () => {
+    const upTo = (length: number) => Array.from({ length }, (_, i) => i);
+    const oldestOfMajors = upTo(32).flatMap(
+      (major) =>
+        upTo(40)
+          .map((minor) => `${major}.${minor}.0`)
+          .find(isSupportedNode) ?? [],
+    );
+    const [supported, tooOld] = await Promise.all([oldestOfMajors, ['22.11.0']].map(packagesRefusing));
+    // npm installs Rolldown's WebAssembly build only on request.
+    const onRequest = ['@rolldown/binding-wasm32-wasi', '@napi-rs/wasm-runtime'];
+    expect(supported?.filter((name) => !onRequest.includes(name))).toEqual([]);
+    expect(tooOld).toEqual(expect.arrayContaining(['faultline', 'rolldown']));
+  });
+
+  it.each([
+    'README.md',
+    'CONTRIBUTING.md',
+    'docs/getting-started.md',
+    'docs/reference/platforms.md',
+    '.ci/run',
+  ])('are those that %s names', (file) => {
+    expect(read(file)).toContain(supportedNodesText);
   });
 
   it('the command line reports the version in one line and exits with 254, not 1', async () => {
