@@ -1,17 +1,16 @@
-# The image for the built-in nodes and the helpers: Faultline's bundles, plus the tools for clock and network faults.
+# The image for the built-in nodes and the helpers: Faultline's bundles, plus the tools for faults.
 #
-# BASE is any Debian-like image with Node 20.19 or newer. If no registry is reachable, docker/base-from-debian.sh builds one that
-# already has all packages, so that the build needs no network.
-ARG BASE=node:22-bookworm-slim
+# BASE is any Debian-like image with Node.js. Only missing packages are installed, so a base with all of them needs no network.
+ARG BASE
 FROM ${BASE}
 
 USER root
 
 RUN set -eu; missing=''; \
     command -v node >/dev/null || { echo 'the base image has no node in its PATH' >&2; exit 1; }; \
-    command -v iptables >/dev/null || missing="$missing iptables"; \
-    command -v tc >/dev/null || missing="$missing iproute2"; \
-    ls /usr/lib/*/faketime/libfaketime.so.1 >/dev/null 2>&1 || missing="$missing libfaketime"; \
+    for package in busybox-static e2fsprogs iproute2 iptables libfaketime; do \
+      dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null | grep -qx installed || missing="$missing $package"; \
+    done; \
     if [ -n "$missing" ]; then \
       command -v apt-get >/dev/null || { echo "the base image lacks$missing and has no apt-get to install it" >&2; exit 1; }; \
       apt-get update -qq; \
@@ -20,6 +19,19 @@ RUN set -eu; missing=''; \
         -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-unsafe-io $missing; \
       rm -rf /var/lib/apt/lists/*; \
     fi
+
+# Nodes that run a store's own image mount this BusyBox, because that image may have no shell.
+RUN set -eu; \
+    mkdir -p /.faultline/bin; \
+    chmod 1777 /.faultline; \
+    cd /.faultline/bin; \
+    cp "$(command -v busybox)" busybox; \
+    for name in $(./busybox --list); do [ -e "$name" ] || ln -s busybox "$name"; done; \
+    # Debian builds BusyBox without cksum.
+    [ -e cksum ] || { \
+      printf '%s\n' '#!/.faultline/bin/sh' 'for file; do echo "$((0x$(crc32 <"$file"))) $(wc -c <"$file") $file"; done' >cksum; \
+      chmod 0755 cksum; \
+    }
 
 # The official Node.js images already have a user with this ID, under another name.
 RUN set -eu; \

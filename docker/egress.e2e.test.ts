@@ -8,7 +8,7 @@ import type { Node } from '../harness/core/environment.ts';
 import { emptyResolverAddress, probePort } from '../harness/network/helper/protocol.ts';
 import type { DockerEnvironment } from './docker-environment.ts';
 import { describeDocker } from './engine.fixture.ts';
-import { ensureToolbox } from './images/image.ts';
+import { helperImage } from './images/helper-image.fixture.ts';
 import { dockerEnvironment } from './provider.ts';
 
 const signal = new AbortController().signal;
@@ -25,7 +25,7 @@ function attempt(node: Node | undefined, code: string): Promise<string> | undefi
 
 await describeDocker('routes out of the run', (engine) => {
   async function start(egress: true | undefined, hasContainers: boolean) {
-    const { name: image } = await ensureToolbox(engine, { note: () => {}, signal });
+    const { name: image } = await helperImage(engine);
     const directory = await mkdtemp(join(tmpdir(), 'faultline-egress-'));
     const images = [image];
     const environment = (await dockerEnvironment().up({

@@ -2,7 +2,7 @@
 #
 # BASE is any Debian-like image, or one from a system's own Dockerfile. Only missing packages are installed, so that a base with all of
 # them (see FAULTLINE_BASE_PACKAGES in docker/base-from-debian.sh) needs no network.
-ARG BASE=debian:bookworm-slim
+ARG BASE
 FROM ${BASE}
 
 ARG PACKAGES=''

@@ -7,7 +7,7 @@ import { UsageError } from '../../harness/core/errors.ts';
 import { isImageArchive, isImageName, parseImageReference } from '../../harness/core/images/image-name.ts';
 import type { Store } from './adapter.ts';
 
-type Fields = Pick<Store, 'name' | 'image' | 'versions' | 'packages' | 'dockerfile' | 'context'>;
+type Fields = Pick<Store, 'name' | 'image' | 'versions' | 'packages' | 'debian' | 'dockerfile' | 'context'>;
 
 export interface AdapterSoftware {
   readonly software?: NodeSoftware;
@@ -30,15 +30,15 @@ export function adapterSoftware(store: Fields, directory = '.', override?: strin
     throw new UsageError(
       `--image: "${override}" is not an image name, such as my-store:1.4 or ./my-store.tar`,
     );
-  const { packages, versions: listed = [] } = store;
+  const { packages, debian, versions: listed = [] } = store;
   const build = override === undefined ? buildOf(store, directory) : undefined;
   const locate = (name: string, from = directory) => (isImageArchive(name) ? resolve(from, name) : name);
   const isBuiltWhole = build !== undefined && packages === undefined && isWholeImage(build.dockerfile);
   const newest = override === undefined ? undefined : locate(override, '.');
   const own = store.image ?? (isBuiltWhole ? basename(build.dockerfile) : undefined);
   if (newest === undefined && own === undefined && !listed.some(isImageVersion)) {
-    const software = { ...(packages && { packages }), ...build };
-    return { ...((packages ?? build) && { software }), versions: listed, imageOf: () => undefined };
+    const software = { ...(packages && { packages }), ...(debian && { debian }), ...build };
+    return { ...((packages ?? debian ?? build) && { software }), versions: listed, imageOf: () => undefined };
   }
   const images = new Map<string, string>();
   for (const entry of entriesOf(store)) {

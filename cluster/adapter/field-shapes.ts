@@ -64,6 +64,7 @@ export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
     matches: isFunction,
   },
   packages: strings('redis-server'),
+  debian: { expected: '12 or 13', matches: (value) => value === 12 || value === 13 },
   image: aString('my-store:1.4'),
   dockerfile: aString('./Dockerfile'),
   context: aString('..'),

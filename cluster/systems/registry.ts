@@ -44,6 +44,8 @@ export interface SystemEntry {
   readonly file?: string;
   /** What the default export of that copy must pass to the adapter's function. */
   readonly fileOptions?: object;
+  /** The test that its description is about, if that is not its first workload on three nodes. */
+  readonly firstTest?: { readonly workload: string; readonly nodes: number };
   /** Throws UsageError for an option that the system does not have. */
   make(options: SystemOptions): System;
 }
@@ -129,12 +131,15 @@ export const systems: readonly SystemEntry[] = [
     () => mariadb({ snapshots: true }),
     one,
   ),
-  variant(
-    'mariadb-locks',
-    'MariaDB with locking reads in transfers; preserves the total balance',
-    () => mariadb({ locks: true }),
-    one,
-  ),
+  {
+    ...variant(
+      'mariadb-locks',
+      'MariaDB with locking reads in transfers; preserves the total balance',
+      () => mariadb({ locks: true }),
+      one,
+    ),
+    firstTest: { workload: 'bank', nodes: 1 },
+  },
   variant(
     'galera',
     'MariaDB with Galera replication; loses updates within one server, and other servers return stale reads',
@@ -163,13 +168,15 @@ export const systems: readonly SystemEntry[] = [
     'PostgreSQL, a primary and its standbys; not linearizable, since standbys return stale reads',
     postgres,
   ),
-  ...(['repeatable read', 'serializable'] as const).map((isolation) =>
-    variant(
+  ...(['repeatable read', 'serializable'] as const).map((isolation) => ({
+    ...variant(
       `postgres-${isolation.replace(' ', '-')}`,
       `PostgreSQL at ${isolation} isolation, instead of the default read committed`,
       () => postgres({ isolation }),
     ),
-  ),
+    // Standbys return stale reads at every level.
+    firstTest: { workload: 'append', nodes: 1 },
+  })),
   variant('patroni', 'PostgreSQL with Patroni; loses acknowledged writes on failover', () => patroni(), {
     ...anySize,
     min: 3,

@@ -1,7 +1,8 @@
-// Chooses the base image: the requested one, the Dockerfile's default, or, without a registry, the one that
+// Chooses the base image: the requested one, the default, or, without a registry, the one that
 // docker/base-from-debian.sh built.
 
 import { relative } from 'node:path';
+import type { DebianRelease } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { type Engine, reasonOf, statusOf } from '../engine/engine.ts';
 import { registryLogin } from '../engine/registry-login.ts';
@@ -10,6 +11,8 @@ import { besideDist } from './image-inputs.ts';
 
 const baseVariable = 'FAULTLINE_BASE_IMAGE';
 const localBaseImage = 'faultline-base:debian';
+const currentDebian = 13;
+const debianSuites: Readonly<Record<DebianRelease, string>> = { 12: 'bookworm', 13: 'trixie' };
 
 /** Enough for an image of Node on a slow connection. */
 const pullTimeoutMs = 10 * 60_000;
@@ -19,23 +22,70 @@ export interface BaseImage {
   readonly id: string;
 }
 
-/**
- * Pulls the image if the engine does not have it. `asked` has priority over the environment variable FAULTLINE_BASE_IMAGE, which has
- * priority over `byDefault`. Throws EnvironmentError with the command that makes a base image.
- */
+/** The official slim image with the major version of this Node.js, so that a script that runs here also runs in a node. */
+export function defaultBase(
+  debian: DebianRelease = currentDebian,
+  nodeVersion = process.versions.node,
+): string {
+  const major = Number.parseInt(nodeVersion, 10);
+  // Node.js 23 had reached its end of life when Debian 13 was released.
+  return `node:${major === 23 ? 24 : major}-${debianSuites[debian]}-slim`;
+}
+
+interface BaseChoice {
+  /** Has priority over the environment variable FAULTLINE_BASE_IMAGE, which has priority over the default. */
+  readonly asked?: string | undefined;
+  readonly debian?: DebianRelease | undefined;
+  /** Replaces the official image. */
+  readonly byDefault?: string;
+}
+
+interface BaseOptions extends BaseChoice {
+  readonly note: (text: string) => void;
+  readonly signal: AbortSignal;
+}
+
+interface BaseNames {
+  /** The image that the user has named. */
+  readonly chosen: string | undefined;
+  readonly toPull: string;
+  /** The first of these that the engine has is used. */
+  readonly candidates: readonly string[];
+}
+
+function baseNames({
+  asked = process.env[baseVariable],
+  debian = currentDebian,
+  byDefault = defaultBase(debian),
+}: BaseChoice): BaseNames {
+  // docker/base-from-debian.sh tags its image for an older release in this way.
+  const suffix = debian === currentDebian ? '' : `-${debian}`;
+  // A locally built base image suggests that no registry is reachable, so do not wait for one at every start.
+  if (asked === undefined || asked === '')
+    return { chosen: undefined, toPull: byDefault, candidates: [byDefault, localBaseImage + suffix] };
+  const candidates = suffix === '' || asked.includes('@') ? [asked] : [asked + suffix, asked];
+  return { chosen: asked, toPull: asked, candidates };
+}
+
+async function firstOnEngine(engine: Engine, names: readonly string[]): Promise<BaseImage | undefined> {
+  for (const name of names) {
+    const image = await imageOnEngine(engine, name);
+    if (image !== undefined) return image;
+  }
+  return undefined;
+}
+
+/** Pulls the image if the engine does not have it. Throws EnvironmentError with the command that makes a base image. */
 export async function ensureBase(
   engine: Engine,
-  { asked = process.env[baseVariable], byDefault, note, signal }: BaseOptions,
+  { note, signal, ...choice }: BaseOptions,
 ): Promise<BaseImage> {
-  const chosen = asked === undefined || asked === '' ? undefined : asked;
-  const name = chosen ?? byDefault;
-  const present = await imageOnEngine(engine, name);
-  if (present !== undefined) return present;
-  // A locally built base image suggests that no registry is reachable, so do not wait for one at every start.
-  const localImage = chosen === undefined ? await imageOnEngine(engine, localBaseImage) : undefined;
-  if (localImage !== undefined) {
-    note(`using the base image ${localBaseImage}, because ${name} is not on this engine`);
-    return localImage;
+  const { chosen, toPull: name, candidates } = baseNames(choice);
+  const present = await firstOnEngine(engine, candidates);
+  if (present !== undefined) {
+    if (chosen === undefined && present.name !== name)
+      note(`using the base image ${present.name}, because ${name} is not on this engine`);
+    return present;
   }
   note(`pulling the base image ${name}`);
   const reason = await pullImage(engine, name, signal);
@@ -48,22 +98,9 @@ export async function ensureBase(
 }
 
 /** The image that `ensureBase` would pull; undefined if the engine already has a base image. */
-export async function baseToPull(
-  engine: Engine,
-  asked: string | undefined,
-  byDefault: string,
-): Promise<string | undefined> {
-  const chosen = asked ?? process.env[baseVariable] ?? '';
-  const candidates = chosen === '' ? [byDefault, localBaseImage] : [chosen];
-  const found = await Promise.all(candidates.map((name) => imageOnEngine(engine, name)));
-  return found.some((image) => image !== undefined) ? undefined : candidates[0];
-}
-
-interface BaseOptions {
-  readonly asked?: string | undefined;
-  readonly byDefault: string;
-  readonly note: (text: string) => void;
-  readonly signal: AbortSignal;
+export async function baseToPull(engine: Engine, asked: string | undefined): Promise<string | undefined> {
+  const { toPull, candidates } = baseNames({ asked });
+  return (await firstOnEngine(engine, candidates)) === undefined ? toPull : undefined;
 }
 
 /** What to do if no registry can be reached. */

@@ -18,29 +18,18 @@ export interface BuildInputs {
   readonly files: readonly PackedFile[];
 }
 
-export interface ImageInputs extends BuildInputs {
-  /** The base image that the Dockerfile names. */
-  readonly defaultBase: string;
-}
-
 /** Only the register's image contains Faultline's bundles. */
-export async function imageInputs(software: Software): Promise<ImageInputs> {
+export async function imageInputs(software: Software): Promise<BuildInputs> {
   if (software === 'register') {
     const dockerfile = await readFile(besideDist('docker/Dockerfile'), 'utf8');
-    return { dockerfile, defaultBase: baseOf(dockerfile), files: await binaryFiles() };
+    return { dockerfile, files: await binaryFiles() };
   }
   const { packages = [] } = software;
   const wrong = packages.find((name) => !/^[a-z0-9][a-z0-9+.-]+$/.test(name));
   if (wrong !== undefined) throw new UsageError(`"${wrong}" is not a valid Debian package name`);
   const template = await readFile(besideDist('docker/system.Dockerfile'), 'utf8');
   const dockerfile = template.replace("ARG PACKAGES=''", `ARG PACKAGES='${packages.join(' ')}'`);
-  return { dockerfile, defaultBase: baseOf(dockerfile), files: [] };
-}
-
-/** The inputs of the image that adds a static BusyBox to the base image. */
-export async function toolboxInputs(): Promise<ImageInputs> {
-  const dockerfile = await readFile(besideDist('docker/toolbox.Dockerfile'), 'utf8');
-  return { dockerfile, defaultBase: baseOf(dockerfile), files: [] };
+  return { dockerfile, files: [] };
 }
 
 /** The inputs of an image from a user's Dockerfile. */
@@ -48,18 +37,8 @@ export async function ownInputs(path: string): Promise<BuildInputs & { readonly 
   const dockerfile = await readFile(path, 'utf8').catch((error: Error) => {
     throw new UsageError(`cannot read the Dockerfile ${path}: ${error.message}`);
   });
-  const defaultBase = namedBase(dockerfile);
+  const defaultBase = /^ARG BASE=(\S+)$/m.exec(dockerfile)?.[1];
   return { dockerfile, files: [], ...(defaultBase === undefined ? {} : { defaultBase }) };
-}
-
-function namedBase(dockerfile: string): string | undefined {
-  return /^ARG BASE=(\S+)$/m.exec(dockerfile)?.[1];
-}
-
-function baseOf(dockerfile: string): string {
-  const base = namedBase(dockerfile);
-  if (base === undefined) throw new Error('the Dockerfile has no "ARG BASE=…" line');
-  return base;
 }
 
 /** Hexadecimal. Uses the id of the base image, since its name may later refer to another one. */
@@ -85,7 +64,7 @@ export function besideDist(path: string): string {
   return scriptPath(`../${path}`);
 }
 
-async function binaryFiles(): Promise<ImageInputs['files']> {
+async function binaryFiles(): Promise<BuildInputs['files']> {
   const directory = scriptPath('programs');
   const found = await readdir(directory, { recursive: true, withFileTypes: true });
   const paths = found.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));

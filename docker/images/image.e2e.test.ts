@@ -9,16 +9,15 @@ import { describeDocker } from '../engine.fixture.ts';
 import { ensureBase } from './base-image.ts';
 import { BuildProgress } from './build-progress.ts';
 import { ensureImage } from './image.ts';
-import { type ImageInputs, imageInputs, inputsDigest } from './image-inputs.ts';
+import { type BuildInputs, imageInputs, inputsDigest } from './image-inputs.ts';
 import { tarball } from './tarball.ts';
 
 const signal = new AbortController().signal;
 const note = () => undefined;
 
 describe('the digest of the inputs', () => {
-  const inputs: ImageInputs = {
+  const inputs: BuildInputs = {
     dockerfile: 'FROM x\n',
-    defaultBase: 'x',
     files: [{ path: 'a', content: Buffer.from('bc') }],
   };
 
@@ -36,11 +35,10 @@ describe('the digest of the inputs', () => {
   });
 
   it('includes the programs', async () => {
-    const { files, defaultBase } = await imageInputs('register');
+    const { files } = await imageInputs('register');
     const paths = files.map(({ path }) => path);
     expect(paths).toContain('program/dist/cluster/built-in/server/main.js');
     expect(paths).toContain('program/dist/docker/helper/main.js');
-    expect(defaultBase).toMatch(/^node:/);
   });
 });
 
@@ -78,7 +76,7 @@ describe('the progress of a build', () => {
 
 await describeDocker('an image on a real engine', (engine) => {
   const made = new Set<string>();
-  const base = 'faultline-test-base:node-user';
+  const base = 'faultline-test-base:no-user';
 
   async function buildFrom(dockerfile: string, tag: string): Promise<void> {
     const context = tarball([{ path: 'Dockerfile', content: Buffer.from(dockerfile) }]);
@@ -114,13 +112,9 @@ await describeDocker('an image on a real engine', (engine) => {
 
   beforeAll(async () => {
     // This image is kept, since other tests may be using it.
-    await ensureImage(engine, { software: 'register', note, signal });
-    // Like official images of Node, with another user that has the same id.
-    const defaults = await defaultBase(engine);
-    await buildFrom(
-      `FROM ${defaults}\nRUN groupadd -g 1000 node && useradd -u 1000 -g node -m -s /bin/bash node\n`,
-      base,
-    );
+    const { name } = await ensureImage(engine, { software: 'register', note, signal });
+    // No user has the ID of the nodes' user, as in Debian's own images.
+    await buildFrom(`FROM ${name}\nRUN userdel faultline && rm -r /opt/faultline\n`, base);
   }, 900_000);
 
   afterAll(async () => {
@@ -159,12 +153,13 @@ await describeDocker('an image on a real engine', (engine) => {
       id,
       `id -un; touch /data/x /run/faultline/x; ! touch /opt/faultline/x 2>/dev/null
        node /opt/faultline/dist/cluster/built-in/server/main.js 2>&1 || true
-       command -v iptables tc >/dev/null; ls /usr/lib/*/faketime/libfaketime.so.1 >/dev/null; echo complete`,
+       for tool in iptables tc mkfs.ext4 /.faultline/bin/sh; do command -v $tool >/dev/null; done
+       ls /usr/lib/*/faketime/libfaketime.so.1 >/dev/null; echo complete`,
     );
     expect(said).toMatch(/^faultline\s+--id is missing\s+complete\s*$/);
   }, 300_000);
 
-  it('accepts a base image with another user name', async () => {
+  it('accepts a base image without a user', async () => {
     // Two runs may begin at once.
     const both = await Promise.all(
       [1, 2].map(() => ensureImage(engine, { software: 'register', base, note, signal })),
@@ -189,6 +184,5 @@ await describeDocker('an image on a real engine', (engine) => {
 
 /** The base of the image under test. */
 async function defaultBase(engine: Engine): Promise<string> {
-  const { defaultBase } = await imageInputs('register');
-  return (await ensureBase(engine, { byDefault: defaultBase, note, signal })).name;
+  return (await ensureBase(engine, { note, signal })).name;
 }

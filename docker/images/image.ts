@@ -18,7 +18,6 @@ import {
   inputsDigest,
   ownInputs,
   type Software,
-  toolboxInputs,
 } from './image-inputs.ts';
 
 /** Includes downloading packages on a slow connection. */
@@ -36,7 +35,7 @@ export interface Image {
 
 export interface ImageOptions {
   readonly software: Software;
-  /** The base image; defaults to FAULTLINE_BASE_IMAGE, then to the Dockerfile's. */
+  /** The base image; defaults to FAULTLINE_BASE_IMAGE, then to the official Node.js image. */
   readonly base?: string;
   /** Receives a line for each step. */
   readonly note: (text: string) => void;
@@ -47,29 +46,21 @@ export interface ImageOptions {
 export async function ensureImage(engine: Engine, options: ImageOptions): Promise<Image> {
   const { software, base: asked, note, signal } = options;
   const inputs = await imageInputs(software);
-  const { dockerfile, context, packages } = software === 'register' ? ({} as NodeSoftware) : software;
+  const { dockerfile, context, packages, debian } = software === 'register' ? ({} as NodeSoftware) : software;
   const base =
     dockerfile === undefined
-      ? await ensureBase(engine, { asked, byDefault: inputs.defaultBase, note, signal })
+      ? await ensureBase(engine, { asked, debian, note, signal })
       : await buildDockerfile(engine, { dockerfile, context }, options);
-  const name = software === 'register' ? software : (packages?.[0] ?? 'system');
+  // Package names allow more characters than image names do, as in libstdc++6.
+  const name =
+    software === 'register' ? software : (packages?.[0]?.match(/[a-z0-9]+/g)?.join('-') ?? 'system');
   return ensureBuilt(engine, { name, inputs, base, note, signal });
-}
-
-/** The base image plus a static BusyBox. Throws EnvironmentError. */
-export async function ensureToolbox(
-  engine: Engine,
-  { base: asked, note, signal }: Omit<ImageOptions, 'software'>,
-): Promise<Image> {
-  const inputs = await toolboxInputs();
-  const base = await ensureBase(engine, { asked, byDefault: inputs.defaultBase, note, signal });
-  return ensureBuilt(engine, { name: 'toolbox', inputs, base, note, signal });
 }
 
 /** Node.js in the version of this process, with a compiler for the simulator, Python, git and these packages. Throws EnvironmentError. */
 export async function ensureSimulatorImage(
   engine: Engine,
-  packages: readonly string[],
+  { packages = [], debian }: Pick<NodeSoftware, 'packages' | 'debian'>,
   { base: asked, note, signal }: Omit<ImageOptions, 'software'>,
 ): Promise<Image> {
   const system = await imageInputs({
@@ -80,8 +71,7 @@ export async function ensureSimulatorImage(
     ...system,
     dockerfile: `${system.dockerfile}RUN install -d -m 1777 /cache /home/faultline\n`,
   };
-  const byDefault = `node:${process.versions.node.split('.')[0]}-bookworm-slim`;
-  const base = await ensureBase(engine, { asked, byDefault, note, signal });
+  const base = await ensureBase(engine, { asked, debian, note, signal });
   await refuseOtherArchitecture(engine, base);
   return ensureBuilt(engine, { name: 'simulator', inputs, base, note, signal });
 }

@@ -3,7 +3,7 @@
 import { defined } from '../../harness/core/defined.ts';
 import type { Engine } from '../engine/engine.ts';
 import { copyImage } from './copy-image.ts';
-import { ensureImage, ensureToolbox, type ImageOptions } from './image.ts';
+import { ensureImage, type ImageOptions } from './image.ts';
 import { ensureStoreImages, type StoreImage } from './store-image.ts';
 
 export interface RunImages {
@@ -27,12 +27,14 @@ export async function prepareImages(
   };
   if (software !== 'register' && software.images !== undefined) {
     const nodes = await ensureStoreImages(engine, software, options);
-    const toolbox = await ensureToolbox(engine, options);
-    const helper = await ensureImage(engine, { ...options, software: 'register', base: toolbox.name });
-    const { containers, packages, dockerfile, context } = software;
-    const needsPlain = containers !== undefined && (packages ?? dockerfile) !== undefined;
+    const helper = await ensureImage(engine, { ...options, software: 'register' });
+    const { containers, packages, debian, dockerfile, context } = software;
+    const needsPlain = containers !== undefined && (packages ?? debian ?? dockerfile) !== undefined;
     const plain = needsPlain
-      ? await ensureImage(engine, { ...options, software: defined({ packages, dockerfile, context }) })
+      ? await ensureImage(engine, {
+          ...options,
+          software: defined({ packages, debian, dockerfile, context }),
+        })
       : helper;
     await distribute(helper.name, plain.name, ...nodes.map(({ id }) => id));
     return {

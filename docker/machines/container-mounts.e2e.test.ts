@@ -6,13 +6,13 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { Mount } from '../../harness/core/images/node-container.ts';
 import { keepCrashedData } from '../../harness/run-directory/keep-files.ts';
 import { describeDocker } from '../engine.fixture.ts';
-import { ensureToolbox } from '../images/image.ts';
+import { helperImage } from '../images/helper-image.fixture.ts';
 import { dockerEnvironment } from '../provider.ts';
 
 await describeDocker('a file that is mounted inside a data volume', (engine) => {
   it('is not saved with the data, and survives a wipe', async () => {
     const signal = new AbortController().signal;
-    const images = [(await ensureToolbox(engine, { note: () => {}, signal })).name];
+    const images = [(await helperImage(engine)).name];
     const directory = await mkdtemp(join(tmpdir(), 'faultline-mounts-'));
     onTestFinished(() => rm(directory, { recursive: true }));
     await writeFile(join(directory, 'key'), 'plum');

@@ -1,5 +1,5 @@
 // What differs in the container of a node that runs a store's own image. The image is not changed: the shell comes from a
-// volume with a static BusyBox (see toolbox.Dockerfile), and runs with the image's user and environment.
+// volume with a static BusyBox (see ../Dockerfile), and runs with the image's user and environment.
 
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';

@@ -8,6 +8,7 @@ export const systemFields = [
   'name',
   'settings',
   'egress',
+  'debian',
   'usualFaults',
   'fixedPrimary',
   'connect',

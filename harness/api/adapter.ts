@@ -100,6 +100,8 @@ export interface Store<Connection = StoreNode> {
   localhostPorts?(number: number): Readonly<Record<string, number>>;
   /** Debian packages to install in the containers. */
   readonly packages?: readonly string[];
+  /** The release of Debian in those containers, which decides the versions of `packages`. Default: the current one. */
+  readonly debian?: 12 | 13;
   /**
    * The store's container image, such as `my-store:1.4`, or a `docker save` or OCI archive relative to the adapter. Nodes run it
    * unmodified, and `start` returns the arguments for its entrypoint.

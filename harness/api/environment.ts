@@ -25,10 +25,15 @@ export type Capability =
   /** Can also change the monotonic clock's rate. */
   | 'clock-monotonic';
 
+/** The releases of Debian that containers can have. */
+export type DebianRelease = 12 | 13;
+
 /** Software for the nodes, in environments that install it. */
 export interface NodeSoftware {
   /** Debian packages. */
   readonly packages?: readonly string[];
+  /** The release that has those packages. Default: the current one. */
+  readonly debian?: DebianRelease;
   /** The store's own container images, as references or paths of archives, oldest first. Nodes run them unmodified. */
   readonly images?: readonly string[];
   /** The path of a Dockerfile. It builds the last of `images`, or else the base for `packages`. */

@@ -81,9 +81,11 @@ export function softwareOfRoles(
     if (build !== undefined) builds[container.images.at(-1) ?? ''] = build;
   }
   const packages = [...new Set(plain.flatMap((software) => software.packages ?? []))];
+  const debian = plain[0]?.debian;
   const base = {
     ...plain.find(({ dockerfile }) => dockerfile !== undefined),
     ...(packages.length > 0 && { packages }),
+    ...(debian && { debian }),
   };
   const images = [...new Set(Object.values(containers).flatMap((container) => container.images))];
   if (images.length > 0) return { ...base, images, builds, containers };

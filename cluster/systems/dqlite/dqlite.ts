@@ -9,6 +9,7 @@ export function dqlite(): Store {
   return {
     name: 'dqlite',
     packages: ['go-dqlite'],
+    debian: 12,
     start({ number, nodes: [first], listen, advertise, data }) {
       const own = ['--verbose', '--dir', data, '--api', listen.client, '--db', advertise.peer];
       return ['dqlite-demo', ...own, ...(number === 1 ? [] : ['--join', first?.peer ?? ''])];

@@ -51,6 +51,7 @@ export function etcd({
   return {
     name: system,
     packages: ['etcd-server'],
+    debian: 12,
     usualPorts: { client: 2379, peer: 2380 },
     dataFiles: ['etcd/member/wal/*.wal', 'etcd/member/snap/*'],
     // On a full disk, etcd ends itself with a panic, which is safe.

@@ -16,6 +16,7 @@ export function mariadb({ locks = false, snapshots = false } = {}): Store<Socket
   return {
     name: locks ? 'mariadb-locks' : snapshots ? 'mariadb-snapshots' : 'mariadb',
     packages: ['mariadb-server'],
+    debian: 12,
     usualPorts: { client: 3306 },
     dataFiles: ['db/ib*', 'db/**/*.ibd'],
     setUp: ({ run, data }) => run(installCommand(data), 60_000),

@@ -13,6 +13,7 @@ export function nats(): Store<Connection> {
   return {
     name: 'nats',
     packages: ['nats-server'],
+    debian: 12,
     usualPorts: { client: 4222 },
     dataFiles: ['jetstream/**'],
     files: ({ name, data, listen, peers }) => ({

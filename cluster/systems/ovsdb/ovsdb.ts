@@ -18,6 +18,7 @@ export function ovsdb({ atLeader = false } = {}): Store<Client> {
   return {
     name: atLeader ? 'ovsdb-leader' : 'ovsdb',
     packages: ['openvswitch-common'],
+    debian: 12,
     usualPorts: { client: 6640 },
     files: () => ({ 'registers.json': JSON.stringify(tables) }),
     // A server listens at the address that it announces.

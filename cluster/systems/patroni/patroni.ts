@@ -20,6 +20,7 @@ export function patroni({ sync = false } = {}): Store<Socket> {
     ...server,
     name: sync ? 'patroni-sync' : 'patroni',
     packages: ['postgresql-15', 'patroni', 'python3-pysyncobj'],
+    debian: 12,
     ports: ['api'],
     usualPorts: { ...server.usualPorts, api: 8008 },
     files({ data, listen, advertise, peers, name }) {

@@ -43,6 +43,7 @@ export function postgres({
   return {
     name: isolation === 'read committed' ? 'postgres' : `postgres-${isolation.replace(' ', '-')}`,
     packages: ['postgresql-15'],
+    debian: 12,
     alwaysReconnect: false,
     usualPorts: { client: 5432 },
     dataFiles: ['db/pg_wal/*', 'db/base/**'],

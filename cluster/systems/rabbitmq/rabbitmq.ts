@@ -20,6 +20,7 @@ export function rabbitmq({ isQuorum = false } = {}): Store<Connection> {
   return {
     name: isQuorum ? 'rabbitmq-quorum' : 'rabbitmq',
     packages: ['rabbitmq-server'],
+    debian: 12,
     dataFiles: ['mnesia/**'],
     ports: ['amqp', 'epmd'],
     usualPorts: { client: 15_672 },

@@ -13,6 +13,7 @@ export function redisSentinel(): Store<Redis> {
   return {
     name: 'redis-sentinel',
     packages: ['redis-server', 'redis-sentinel'],
+    debian: 12,
     dataFiles: ['**/*.aof'],
     ports: ['sentinel'],
 

@@ -8,6 +8,7 @@ export function redis({ fsync = 'always' }: { readonly fsync?: 'always' | 'every
   return {
     name: fsync === 'always' ? 'redis' : 'redis-everysec',
     packages: ['redis-server', 'redis-sentinel'],
+    debian: 12,
     usualPorts: { client: 6379 },
     dataFiles: ['**/*.aof'],
     start({ data, listen }) {

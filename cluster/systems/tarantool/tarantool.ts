@@ -9,6 +9,7 @@ export function tarantool({ sync = false } = {}): Store<Socket> {
   return {
     name: sync ? 'tarantool-sync' : 'tarantool',
     packages: ['tarantool'],
+    debian: 12,
     dataFiles: ['*.xlog', '*.snap'],
     files: (node) => ({ 'init.lua': program(node, sync) }),
     start: ({ data }) => ['tarantool', `${data}/init.lua`],

@@ -17,6 +17,7 @@ export function zookeeper({ syncsReads = false } = {}): Store<Socket> {
   return {
     name: syncsReads ? 'zookeeper-sync' : 'zookeeper',
     packages: ['zookeeper'],
+    debian: 12,
     dataFiles: ['version-2/*'],
     ports: ['election'],
     usualPorts: { client: 2181 },

@@ -1,4 +1,4 @@
-// Controls the clock of the programs on a node, as a Perl script within its machine, since every Debian system has Perl. It writes the control
+// Controls the clock of the programs on a node, as a Perl script within its machine, since every Debian system has perl-base. It writes the control
 // file that libfaketime reads on each access to the clock, always by rename, so that programs never read a partial file. If the clock
 // moves by itself, a change prints its number, and the command drive keeps rewriting the file until a later change or until nothing moves.
 //
@@ -31,7 +31,6 @@ use strict;
 use warnings;
 use Fcntl qw(:flock);
 use POSIX ();
-use Time::HiRes qw(time sleep clock_gettime CLOCK_MONOTONIC);
 
 my ($directory, $monotonic, $command, @numbers) = @ARGV;
 my ($control, $plan) = ("$directory/control", "$directory/plan");
@@ -39,7 +38,23 @@ my $name = $directory =~ tr{/}{-}r;
 my ($memory, $semaphore, $lock_file) = map { "/dev/shm/$_$name" } qw(faketime_shm_ sem.faketime_sem_ faketime_lock_);
 my $lead = 0.02;
 
-sub now { clock_gettime(CLOCK_MONOTONIC) }
+# perl-base lacks Time::HiRes, so this makes the system call itself.
+my $machine = (POSIX::uname())[4];
+my $clock_gettime = { x86_64 => 228, aarch64 => 113, riscv64 => 113, ppc64le => 246, s390x => 260 }->{$machine}
+  or die "the architecture $machine is not supported\n";
+my ($real_clock, $monotonic_clock, $raw_clock, $boot_clock) = (0, 1, 4, 7);
+
+sub read_clock {
+  my ($clock) = @_;
+  my $time = pack('q2', 0, 0);
+  syscall($clock_gettime, $clock, $time) == 0 or die "clock_gettime: $!\n";
+  my ($seconds, $nanos) = unpack('q2', $time);
+  return $seconds + $nanos / 1e9;
+}
+
+sub now { read_clock($monotonic_clock) }
+
+sub pause { my ($seconds) = @_; select(undef, undef, undef, $seconds) }
 
 sub put {
   my ($path, $text) = @_;
@@ -153,7 +168,7 @@ sub drive {
       return moves($p, $t) ? step($p, $t) : 0;
     });
     return if $pause == 0;
-    sleep($pause);
+    pause($pause);
   }
 }
 
@@ -177,7 +192,7 @@ sub wait_for {
   my $p = locked(\&load);
   while ($p->{turn} == $turn && $p->{until} > 0) {
     die "the clock is not driven any more\n" if now() > $p->{until} + 5;
-    sleep(0.02);
+    pause(0.02);
     $p = locked(\&load);
   }
 }
@@ -188,9 +203,9 @@ my %commands = (
     -d $directory or mkdir $directory or die "$directory: $!\n";
     locked(sub {
       return if !grep { !-e } $control, $plan, $memory, $semaphore, $lock_file;
-      my ($real, $t) = (time(), now());
+      my ($real, $t) = (read_clock($real_clock), now());
       # struct ft_shared_s: two counters, and the start by CLOCK_REALTIME, _MONOTONIC, _MONOTONIC_RAW and _BOOTTIME.
-      my @start = map { (int($_), int(($_ - int($_)) * 1e9)) } ($real, $t, clock_gettime(4), clock_gettime(7));
+      my @start = map { (int($_), int(($_ - int($_)) * 1e9)) } ($real, $t, read_clock($raw_clock), read_clock($boot_clock));
       put($memory, pack('Q2 q8 x4016', 0, 0, @start));
       # struct new_sem of glibc: the value, and that it is shared between processes.
       put($semaphore, pack('Q l l x16', 1_000_000, 128, 0));

@@ -2,7 +2,6 @@
 
 import type { Engine } from '../../../docker/engine/engine.ts';
 import { baseToPull } from '../../../docker/images/base-image.ts';
-import { imageInputs } from '../../../docker/images/image-inputs.ts';
 import { canPrompt, confirm } from '../../terminal/prompt.ts';
 
 export interface PullOptions {
@@ -17,7 +16,7 @@ export async function declinedPull(
   { baseImage, yes }: PullOptions,
 ): Promise<string | undefined> {
   if (yes) return undefined;
-  const image = await baseToPull(engine, baseImage, (await imageInputs('register')).defaultBase);
+  const image = await baseToPull(engine, baseImage);
   if (image === undefined) return undefined;
   const isAgreed = canPrompt() && (await confirm(`Testing Docker needs the image ${image}. Pull it?`));
   return isAgreed ? undefined : image;

@@ -34,9 +34,11 @@ export async function runInContainer(
   if (engine.isRemote) throw new EnvironmentError('the Docker engine is on another machine');
   const options = { note, signal: new AbortController().signal };
   const software = await Promise.all(stores.map(softwareOf));
-  const packages = software.flatMap(({ images = [], packages: own = [] }) => (images.length > 0 ? [] : own));
+  const installed = software.filter(({ images = [] }) => images.length === 0);
+  const packages = installed.flatMap((each) => each.packages ?? []);
+  const debian = installed.find((each) => each.debian !== undefined)?.debian;
   note(`Running in a container: ${whyNotHere.split(';')[0]}.`);
-  const image = await ensureSimulatorImage(engine, packages, options);
+  const image = await ensureSimulatorImage(engine, { packages, ...(debian && { debian }) }, options);
   const images: Record<string, string> = {};
   for (const each of software)
     for (const { name, id } of await ensureStoreImages(engine, each, options)) images[name] = id;

@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { beforeAll, expect, it } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { ensureToolbox } from '../../../docker/images/image.ts';
+import { helperImage } from '../../../docker/images/helper-image.fixture.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 import { patient } from './real-time.fixture.ts';
@@ -17,7 +17,7 @@ const isSkipped = await lacksCompose('Compose keys');
 await describeDocker('the keys of a Compose file', (engine) => {
   let BASE = '';
   beforeAll(async () => {
-    BASE = (await ensureToolbox(engine, { note: () => {}, signal: new AbortController().signal })).name;
+    BASE = (await helperImage(engine)).name;
   }, 600_000);
 
   it.skipIf(isSkipped).each([

@@ -4,6 +4,8 @@ import { existsSync } from 'node:fs';
 import { chmod, mkdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { Engine } from '../../../docker/engine/engine.ts';
+import { helperImage } from '../../../docker/images/helper-image.fixture.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import type { Guest } from './guest.fixture.ts';
 import { fileStoreAdapter, scratchDockerfile } from './store-images.fixture.ts';
@@ -42,12 +44,18 @@ const baseImage = 'faultline-base:debian';
 export async function loadImages(guest: Guest): Promise<void> {
   const archive = join(guest.share, 'base.tar');
   if (!existsSync(archive)) {
-    await execa('docker', ['save', '--output', `${archive}.new`, baseImage]);
+    // The guest has no network, so its base needs every package.
+    await execa('docker', [
+      'save',
+      '--output',
+      `${archive}.new`,
+      (await helperImage(await Engine.open())).name,
+    ]);
     await chmod(`${archive}.new`, 0o644);
     await rename(`${archive}.new`, archive);
   }
   await guest.check(`has() { docker image inspect "$1" >/dev/null 2>&1; }
-has ${baseImage} || docker load --quiet --input /mnt/base.tar
+has ${baseImage} || docker tag "$(docker load --quiet --input /mnt/base.tar | sed 's/^Loaded image: //')" ${baseImage}
 for release in 1 2; do
   has file-store:$release || DOCKER_BUILDKIT=0 docker build --quiet --tag file-store:$release --file /mnt/store/Dockerfile.$release /mnt/store
 done`);

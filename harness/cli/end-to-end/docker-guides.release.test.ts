@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { ensureToolbox } from '../../../docker/images/image.ts';
+import { helperImage } from '../../../docker/images/helper-image.fixture.ts';
 import { readSection } from '../../repository/documents.fixture.ts';
 import type { dockerSections } from '../../repository/examples.fixture.ts';
 import { followPage } from '../../repository/follow-page.fixture.ts';
@@ -27,7 +27,7 @@ await describeDocker('the guides', (engine) => {
     project = place.path;
     ({ bin } = await installPackage(project));
     // It has Node.js, and needs no registry.
-    nodeImage = (await ensureToolbox(engine, { note: () => {}, signal: new AbortController().signal })).name;
+    nodeImage = (await helperImage(engine)).name;
     return () => place[Symbol.asyncDispose]();
   }, installTimeoutMs);
 

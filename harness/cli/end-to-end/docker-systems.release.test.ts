@@ -271,7 +271,10 @@ await describeDocker('real systems in Docker', (engine) => {
   beforeAll(async () => {
     place = await workplace();
     const packages = [['etcd-server'], ['redis-server', 'redis-sentinel']];
-    for (const software of ['register' as const, ...packages.map((names) => ({ packages: names }))]) {
+    for (const software of [
+      'register' as const,
+      ...packages.map((names) => ({ packages: names, debian: 12 as const })),
+    ]) {
       await ensureImage(engine, { software, note: () => {}, signal: new AbortController().signal });
     }
   }, 600_000);

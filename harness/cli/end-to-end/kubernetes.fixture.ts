@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { Engine } from '../../../docker/engine/engine.ts';
-import { ensureToolbox } from '../../../docker/images/image.ts';
+import { helperImage } from '../../../docker/images/helper-image.fixture.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 import { engineScript } from './engines.fixture.ts';
@@ -72,10 +72,7 @@ async function buildImages(directory: string) {
     etcd: `${repository}:etcd`,
     faultline: `${repository}:faultline`,
   };
-  const base = await ensureToolbox(await Engine.open(), {
-    note: () => {},
-    signal: new AbortController().signal,
-  });
+  const base = await helperImage(await Engine.open());
   await inDirectory('musl-gcc', ['-static', '-o', 'pause', '-xc', '-'], { input: pauseSource });
   await copyFile('/usr/bin/etcd', join(directory, 'etcd'));
   const build = async (image: string, dockerfile: string) => {

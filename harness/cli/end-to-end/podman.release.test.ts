@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { Engine } from '../../../docker/engine/engine.ts';
-import { ensureToolbox } from '../../../docker/images/image.ts';
+import { helperImage } from '../../../docker/images/helper-image.fixture.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { engineScript, longTestTool } from './engines.fixture.ts';
 
@@ -19,10 +19,7 @@ it.skipIf(podman === undefined)(
     const directory = await mkdtemp(join(tmpdir(), 'faultline-podman-'));
     try {
       // This base image has every package, which matters because Podman has no network here.
-      const base = await ensureToolbox(await Engine.open(), {
-        note: () => {},
-        signal: new AbortController().signal,
-      });
+      const base = await helperImage(await Engine.open());
       const archive = join(directory, 'base.tar');
       await execa('docker', ['save', '--output', archive, base.name]);
       const tests = [

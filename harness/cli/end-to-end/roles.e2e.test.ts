@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { ensureToolbox } from '../../../docker/images/image.ts';
+import { helperImage } from '../../../docker/images/helper-image.fixture.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { repeatable, workplace } from './compiled-tool.fixture.ts';
 import { patient } from './real-time.fixture.ts';
@@ -57,9 +57,7 @@ const isSkipped = await lacksCompose('Compose projects');
 await describeDocker('a Compose project', (engine) => {
   const variables = { BASE: '', DB_PASSWORD: 'hunter2-secret' };
   beforeAll(async () => {
-    variables.BASE = (
-      await ensureToolbox(engine, { note: () => {}, signal: new AbortController().signal })
-    ).name;
+    variables.BASE = (await helperImage(engine)).name;
   }, 600_000);
 
   it.skipIf(isSkipped).each(['docker', 'sim'])(

@@ -5,7 +5,7 @@ import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { Engine } from '../../../docker/engine/engine.ts';
-import { ensureToolbox } from '../../../docker/images/image.ts';
+import { helperImage } from '../../../docker/images/helper-image.fixture.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
@@ -88,10 +88,7 @@ export async function storeImages(engine: Engine): Promise<StoreImages> {
   await inPlace('musl-gcc', ['-o', 'dynamic', source]);
   await copyFile('/lib/ld-musl-x86_64.so.1', join(place.path, 'libc.so'));
   await writeFile(join(place.path, 'look'), lookScript, { mode: 0o755 });
-  const { name: base } = await ensureToolbox(engine, {
-    note: () => {},
-    signal: new AbortController().signal,
-  });
+  const { name: base } = await helperImage(engine);
   const repository = `faultline-test-store-${randomBytes(4).toString('hex')}`;
   const dockerfiles = {
     1: scratchDockerfile(1),

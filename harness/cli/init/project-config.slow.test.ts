@@ -55,6 +55,13 @@ it.each(systems.map(({ name }) => name))('init --ci --system %s gates that bundl
 });
 
 it.each([
+  ['mariadb-locks', 'bank'],
+  ['postgres-serializable', 'append'],
+])('the gate of %s runs %s on one node, which is what the system guarantees', async (name, workload) => {
+  expect((await storeForWorkflow(name, false)).bundled).toEqual({ workload, nodes: 1 });
+});
+
+it.each([
   ['regster', /unknown 'regster'.*register/],
   ['./register', /does not exist/],
 ])('init --ci refuses --system %s', async (name, message) => {

@@ -60,7 +60,7 @@ function bundledStore(entry: SystemEntry): GatedStore {
 
 export function firstTestOf(entry: SystemEntry): NonNullable<GatedStore['bundled']> {
   const [workload = 'register'] = Object.keys(entry.make({}).objects ?? {});
-  return { workload, nodes: Math.min(3, entry.nodes.max) };
+  return entry.firstTest ?? { workload, nodes: Math.min(3, entry.nodes.max) };
 }
 
 function missingSystem(given: string): UsageError {

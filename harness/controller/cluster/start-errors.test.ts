@@ -16,6 +16,11 @@ test.each([
   [126, 'sh: 1: exec: ./server: Permission denied', /could not be started \(exit code 126\)/],
   [127, 'env: ‘python4’: No such file or directory', /python4/],
   [2, "python3: can't open file '/opt/store/server.py': [Errno 2] No such file or directory", /server\.py/],
+  [
+    1,
+    "/srv/server: /lib/x86_64-linux-gnu/libc.so.6: version `GLIBC_2.42' not found (required by /srv/server)",
+    /needs a newer glibc .*GLIBC_2\.42.*Link it statically, or .* --base-image$/,
+  ],
   [1, 'open /etc/store.conf: permission denied', /store\.conf/],
   [1, 'Error: listen EADDRINUSE: address already in use 127.0.0.1:7001', /was using port 7001/],
 ])('exit code %i after "%s" is not a crash', (code, words, message) => {

@@ -16,6 +16,8 @@ import { EnvironmentError, FailedStartError } from '../../core/errors.ts';
 const notRun: readonly (number | null)[] = [126, 127];
 const quotedLines = 5;
 const cannotOpen = /no such file|cannot find|can'?t open|cannot open|unable to access|permission denied/i;
+/** The dynamic loader's error for a binary that was linked against a newer C or C++ library. */
+const missingSymbolVersion = /version `(?:GLIBC|GLIBCXX|CXXABI)_[\w.]+' not found \(required by /;
 
 /** Undefined if the process did start, in which case its exit is a crash. */
 export function startError(
@@ -26,6 +28,7 @@ export function startError(
   const { node: name, code, lastWords } = exit;
   if (saysPortIsTaken(lastWords)) return portIsTaken(exit, ports, node);
   const cause = errorLine(lastWords);
+  if (missingSymbolVersion.test(cause)) return librariesAreTooOld(name, cause, node);
   if (!notRun.includes(code) && !(cannotOpen.test(cause) && namesProcess(cause, node))) return undefined;
   return new EnvironmentError(
     `its process could not be started (exit code ${code})${cause === '' ? '' : `: ${cause}`}`,
@@ -37,6 +40,17 @@ export function startError(
 function namesProcess(cause: string, node: Node | undefined): boolean {
   const files = (node?.argv ?? []).flatMap((word) => word.split(/\s+/)).filter((word) => /[/\\]/.test(word));
   return files.some((file) => !file.includes(node?.dataDirectory ?? '') && cause.includes(file));
+}
+
+function librariesAreTooOld(name: string, cause: string, node: Node | undefined): EnvironmentError {
+  const remedy =
+    node?.image === undefined
+      ? 'in Docker, name an image like the system that built it with --base-image'
+      : 'build it on the base of its image';
+  return new EnvironmentError(
+    `its binary needs a newer glibc or libstdc++ than the node has: ${cause}. Link it statically, or ${remedy}`,
+    { node: name },
+  );
 }
 
 function portIsTaken(

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { beforeAll, describe, expect, it, type TestContext } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { dockerOrSkip } from '../../../docker/engine.fixture.ts';
-import { ensureToolbox } from '../../../docker/images/image.ts';
+import { helperImage } from '../../../docker/images/helper-image.fixture.ts';
 import { workplace } from '../../cli/end-to-end/compiled-tool.fixture.ts';
 import { beginsAs } from '../documents.fixture.ts';
 import {
@@ -56,13 +56,13 @@ describe('an example of the last release', () => {
 /** Replaces the example's images with ones that need no registry, and that no user of this machine has. */
 async function withTestImages(
   example: Example,
-  { skip, signal, onTestFinished }: TestContext,
+  { skip, onTestFinished }: TestContext,
 ): Promise<Example> {
   const engine = await dockerOrSkip();
   if ('reason' in engine) return skip(engine.reason);
   if ('compose.yaml' in example.files && (await lacksCompose(example.source)))
     skip('Docker Compose 2 is not installed');
-  const { name } = await ensureToolbox(engine, { note: () => {}, signal });
+  const { name } = await helperImage(engine);
   const tag = `faultline-example-${randomUUID()}:1.4`;
   onTestFinished(async () => {
     await execa('docker', ['image', 'rm', tag], { reject: false });
