@@ -285,8 +285,6 @@ export class DockerNode implements Node {
       await (this.#powerLoss = lossyDisk && machine.files.exclusively(() => lossyDisk.losePower()));
     },
     on: async () => {
-      // If `off` has timed out, the disk may still fail every call, and the process would crash on it.
-      await this.#powerLoss;
       if (this.#shell === undefined) await this.#switchOn();
     },
   };
@@ -337,6 +335,8 @@ export class DockerNode implements Node {
   }
 
   async #switchOn(): Promise<void> {
+    // Until a power loss has succeeded, the disk fails every call, and the process would crash on it.
+    await this.#powerLoss;
     const attached = await this.#parts.machine.on();
     attached.stderr.on('data', (chunk: Buffer) => this.#monitor.onOutput(chunk));
     const shell = new MachineShell(this.name, attached, (exit) => void this.#monitor.onProcessExit(exit));

@@ -6,6 +6,7 @@ import type { Address, EnvironmentProvider, NodeSoftware, PortName } from '../ha
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { imagesOfNode } from '../harness/core/images/node-container.ts';
 import { portNumbers } from '../harness/core/port-numbers.ts';
+import { brokenDiskReason } from '../harness/core/process/lossy-disk.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
 import { awaitReachable } from '../harness/network/links/client-probe.ts';
 import type { CaptureTap } from './capture/capture-tap.ts';
@@ -98,6 +99,7 @@ export async function makeDisks(parts: Parts): Promise<NodeDisks> {
         image: images.helper,
         labels: labelled('disk', name),
         sizeMiB: isLimited ? limitedMiB : undefined,
+        onBroken: (error) => parts.onLost(brokenDiskReason(name, error)),
       }),
     ),
   );

@@ -27,9 +27,7 @@ export function defaultBase(
   debian: DebianRelease = currentDebian,
   nodeVersion = process.versions.node,
 ): string {
-  const major = Number.parseInt(nodeVersion, 10);
-  // Node.js 23 had reached its end of life when Debian 13 was released.
-  return `node:${major === 23 ? 24 : major}-${debianSuites[debian]}-slim`;
+  return `node:${Number.parseInt(nodeVersion, 10)}-${debianSuites[debian]}-slim`;
 }
 
 interface BaseChoice {
@@ -58,7 +56,7 @@ function baseNames({
   debian = currentDebian,
   byDefault = defaultBase(debian),
 }: BaseChoice): BaseNames {
-  // docker/base-from-debian.sh tags its image for an older release in this way.
+  // docker/base-from-debian.sh gives its image with Debian 12 this suffix.
   const suffix = debian === currentDebian ? '' : `-${debian}`;
   // A locally built base image suggests that no registry is reachable, so do not wait for one at every start.
   if (asked === undefined || asked === '')

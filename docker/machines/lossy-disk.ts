@@ -25,12 +25,14 @@ interface LossyDiskOptions {
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly sizeMiB?: number | undefined;
+  /** Called if a power loss fails, after which the disk cannot be used. */
+  readonly onBroken: (error: unknown) => void;
 }
 
 /** Throws EnvironmentError if the engine's machine does not allow it. */
 export async function startLossyDisk(
   engine: Engine,
-  { container, image, labels, sizeMiB }: LossyDiskOptions,
+  { container, image, labels, sizeMiB, onBroken }: LossyDiskOptions,
 ): Promise<LossyDisk> {
   await createAttachable(engine, {
     name: container,
@@ -71,7 +73,11 @@ export async function startLossyDisk(
     device: await deviceFor('data'),
     deviceFor,
     sync: () => onEachDevice(syncDisk),
-    losePower: () => onEachDevice(losePower),
+    losePower: () =>
+      onEachDevice(losePower).catch((error: unknown) => {
+        onBroken(error);
+        throw error;
+      }),
     keep: () => shell.keep(),
   };
 }

@@ -2,6 +2,7 @@
 // cache. These shell scripts need root. The kernel releases the disk once it is unused, so a killed run leaves nothing
 // behind.
 
+import { errorText } from '../error-text.ts';
 import { quoted } from './shell.ts';
 
 /** The file is sparse, so only what is written takes space. */
@@ -51,4 +52,9 @@ while [ -e "/sys/fs/ext4/\${device#/dev/}" ]; do sleep 0.05; done
 mount -o noinit_itable "$device" ${mount}
 [ ! -s ${mount}/.unsynced ] || { echo 'unsynced data survived the power loss'; exit 1; }
 rm -f ${mount}/.unsynced`;
+}
+
+/** A disk that was shut down but not mounted again fails every call, which is not the store's fault. */
+export function brokenDiskReason(node: string, error: unknown): string {
+  return `the disk of ${node} could not be mounted again after a power loss (${errorText(error)}); check that no other process on that machine keeps it mounted`;
 }

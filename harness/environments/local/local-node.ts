@@ -18,7 +18,13 @@ import type {
 } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
-import { diskTimeoutMs, losePower, makeLossyDisk, syncDisk } from '../../core/process/lossy-disk.ts';
+import {
+  brokenDiskReason,
+  diskTimeoutMs,
+  losePower,
+  makeLossyDisk,
+  syncDisk,
+} from '../../core/process/lossy-disk.ts';
 import { liveProcesses, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { parseRecentFiles, recentFilesScript } from '../../core/process/recent-files.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
@@ -66,14 +72,17 @@ export class LocalNode implements Node {
     return [process.execPath, bundledScriptPath(source)];
   }
 
-  /** Moves the node's data to a disk that supports power loss. */
-  async addDisk(): Promise<void> {
+  /** Moves the node's data to a disk that supports power loss. `onLost` is called if a power loss leaves it unusable. */
+  async addDisk(onLost: (reason: string) => void): Promise<void> {
     const onDisk = (script: string) => this.run({ argv: ['sh', '-c', script] }, diskTimeoutMs);
     await onDisk(makeLossyDisk(join(this.#parts.directory, 'disk'), this.dataDirectory));
     this.power = {
       off: async () => {
         if ((await this.state()) !== 'dead') await this.signal('SIGKILL');
-        await onDisk(losePower(this.dataDirectory));
+        await onDisk(losePower(this.dataDirectory)).catch((error: unknown) => {
+          onLost(brokenDiskReason(this.name, error));
+          throw error;
+        });
       },
       // `off` has already remounted the disk.
       on: () => Promise.resolve(),

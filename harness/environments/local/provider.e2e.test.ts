@@ -263,6 +263,20 @@ test('a power failure loses what was not synced, and nothing else', async () => 
   expect(await inData('cat *')).toBe('set-up\nkept');
 });
 
+test('a disk that cannot be mounted again after a power loss ends the run', async () => {
+  const losses: string[] = [];
+  await using environment = await up({}, ['n1'], (reason) => losses.push(reason), ['power']);
+  const node = only(environment);
+  const lack = environment.lacks('power');
+  if (lack !== undefined) return expect(lack).toMatch(/requires root on Linux/);
+  // A mount on the disk keeps it from being unmounted.
+  await node.run?.({
+    argv: ['sh', '-c', 'mkdir "$0" && mount -t tmpfs busy "$0"', `${node.dataDirectory}/busy`],
+  });
+  await expect(node.power?.off()).rejects.toThrow();
+  expect(losses).toEqual([expect.stringMatching(/^the disk of n1 could not be mounted again .*busy/s)]);
+});
+
 /** A controller in another process, which starts two nodes, pauses one, and prints their process ids. */
 async function controllerProcess(): Promise<{
   controller: ReturnType<typeof spawn>;

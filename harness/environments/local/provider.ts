@@ -84,7 +84,7 @@ async function up(
       onUnexpectedExit,
       limits: { ...defaultLimits, ...limits },
     });
-    if (needsDisks) environment.whyNoDisks = noMounts ?? (await addDisks(environment.nodes));
+    if (needsDisks) environment.whyNoDisks = noMounts ?? (await addDisks(environment.nodes, onLost));
     if (needs?.includes('clock') === true && missingLocally('clock') === undefined)
       for (const node of environment.nodes) await node.addClock();
     return environment;
@@ -96,8 +96,11 @@ async function up(
   }
 }
 
-/** The nodes' disks are mounted in a private namespace, so that they disappear with the agent and its processes. */
-const mountNamespaceWrapper = ['unshare', '--mount', '--propagation', 'private'];
+/**
+ * The nodes' disks are mounted in a namespace of their own, so that they disappear with the agent and its processes. It follows the
+ * host's unmounts, or else it would keep the disks of a concurrent test in Docker mounted.
+ */
+const mountNamespaceWrapper = ['unshare', '--mount', '--propagation', 'slave'];
 
 async function whyNoMounts(): Promise<string | undefined> {
   const [file = '', ...args] = mountNamespaceWrapper;
@@ -105,9 +108,12 @@ async function whyNoMounts(): Promise<string | undefined> {
   return failed ? noDisksMessage(stderr || originalMessage) : undefined;
 }
 
-async function addDisks(nodes: readonly LocalNode[]): Promise<string | undefined> {
+async function addDisks(
+  nodes: readonly LocalNode[],
+  onLost: UpOptions['onLost'],
+): Promise<string | undefined> {
   try {
-    await Promise.all(nodes.map((node) => node.addDisk()));
+    await Promise.all(nodes.map((node) => node.addDisk((reason) => onLost?.(reason))));
     return undefined;
   } catch (error) {
     return noDisksMessage(errorText(error));
