@@ -146,7 +146,6 @@ export class DockerNode implements Node {
     if ((await this.state()) !== 'dead') {
       throw this.#error('cannot wipe its data while its process is running');
     }
-    await this.#monitor.reported;
     // A new volume holds what the image has at its mount point, which the store may need.
     if (this.image !== undefined && !this.#isUsed) return;
     const { stdout, status } = await this.#onShell().run(this.#parts.machine.wipeScript);
@@ -201,6 +200,7 @@ export class DockerNode implements Node {
     const killRest = signalScript('SIGKILL', this.#parts.limits.SIGKILL);
     // If the machine is gone, so are the processes.
     await Promise.allSettled([this.#parts.setListed?.(false), this.#isContainer && shell.run(killRest)]);
+    await this.#monitor.reported;
   }
 
   async run(command: Command, timeoutMs?: number): Promise<string> {
@@ -254,7 +254,11 @@ export class DockerNode implements Node {
 
   async state(): Promise<ProcessState> {
     const shell = this.#shell;
-    if (shell === undefined || this.#monitor.process === undefined) return 'dead';
+    if (shell === undefined || this.#monitor.process === undefined) {
+      // Whoever sees that the process is dead may start another, which must not be blamed for this one's crash.
+      await this.#monitor.reported;
+      return 'dead';
+    }
     if (this.#isFrozen && (await this.#parts.machine.isFrozen())) return 'paused';
     const { stdout } = await shell.run(stateScript);
     return parseState(stdout);

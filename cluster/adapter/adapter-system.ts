@@ -75,9 +75,10 @@ export function adapterSystem<Connection = StoreNode>(
       releases: {
         versions: releases.versions,
         canDowngrade: store.canDowngrade !== false,
-        of: (node) => cluster.versionOf(node),
-        choose: (node, version) => void cluster.versions.set(node, version),
+        of: (node) => cluster.versions.chosen(node),
+        choose: (node, version) => cluster.versions.choose(node, version),
       },
+      startedVersion: (node) => cluster.versions.started(node),
     }),
     ...settingsOf(store, cluster),
     programs: programsOf(cluster),

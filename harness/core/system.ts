@@ -2,7 +2,7 @@
 
 import type { Json } from '../../checkers/json.ts';
 import type * as api from '../api/system.ts';
-import type { NodeName } from './environment.ts';
+import type { Node, NodeName } from './environment.ts';
 
 export type * from '../api/system.ts';
 
@@ -64,7 +64,15 @@ export interface System extends RunnableNodes, api.Composition {
 /** Identical nodes: one role of a system, or all of a system that declares no roles. */
 export interface RoleSystem extends RunnableNodes, RoleTraits {}
 
+export interface RunningVersion {
+  readonly version: string;
+  /** The version that the node ran before, if that is a newer one. */
+  readonly downgradedFrom?: string;
+}
+
 export interface RoleTraits extends api.RoleTraits {
+  /** The version of the node's latest process. `releases` may already have chosen another for its next start. */
+  startedVersion?(node: Node): RunningVersion | undefined;
   /** The nodes declare that they implement Raft. */
   readonly raft?: true;
   /** They declare that they do not, whatever their messages look like. */

@@ -4,6 +4,7 @@ import type { Wait } from '../../checkers/actions/doubts.ts';
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { ExcusedEvent, LoggedException } from '../../checkers/excused-event.ts';
 import type { NodeName, UnexpectedExit } from '../core/environment.ts';
+import type { RunningVersion } from '../core/system.ts';
 import type { Obstacle } from '../traffic/payload.ts';
 import { failingDiskFaults } from './disk-faults.ts';
 import type { PlanSummary } from './plan-summary.ts';
@@ -13,7 +14,8 @@ import type { Tally } from './tally.ts';
 export const exitConditions = [...failingDiskFaults, 'damaged', 'removed', 'joining'] as const;
 export type ExitCondition = (typeof exitConditions)[number];
 
-export interface RecordedExit extends UnexpectedExit {
+/** It has a version if the node's role has several, and the run started the node. */
+export interface RecordedExit extends UnexpectedExit, Partial<RunningVersion> {
   readonly stage: 'startup' | 'operations' | 'shutdown';
   /** On the history's clock, in nanoseconds. Absent outside of the operations. */
   readonly at?: number;

@@ -16,6 +16,7 @@ import type { Store, StoreNode } from '../adapter.ts';
 import type { AdapterSoftware } from '../adapter-images.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
 import { type Poll, PollConnections } from '../clients/poll-connections.ts';
+import { NodeVersions } from '../nodes/node-versions.ts';
 import { type StartFacts, storeNode } from '../nodes/store-node.ts';
 import { awaitListening } from './await-listening.ts';
 import { prepareNode } from './first-start.ts';
@@ -35,8 +36,7 @@ export class StoreCluster<Connection> {
   isAdopted = false;
   /** The nodes that are not, or may not be, cluster members. */
   readonly absences = new Map<Node, 'left' | 'rejoining'>();
-  /** The version chosen for each node's next start. */
-  readonly versions = new Map<Node, string>();
+  readonly versions: NodeVersions;
   /** The names of a node's processes, if it has several. */
   programs: readonly string[] = [];
   settings: SettingValues;
@@ -73,16 +73,13 @@ export class StoreCluster<Connection> {
   constructor(store: Store<Connection>, ports: readonly string[], releases: Releases, placement?: Placement) {
     this.#placement = placement;
     this.#releases = releases;
+    this.versions = new NodeVersions(releases.versions);
     this.#store = store;
     this.#polls = new PollConnections(store);
     this.#ports = ports;
     this.settings = Object.fromEntries(
       Object.entries(store.settings ?? {}).map(([name, [first = '']]) => [name, first]),
     );
-  }
-
-  versionOf(node: Node): string {
-    return this.versions.get(node) ?? this.#releases.versions.at(-1) ?? '';
   }
 
   servesClients(node: Node): boolean {
@@ -125,7 +122,7 @@ export class StoreCluster<Connection> {
     return storeNode(node, this.nodes.length === 0 ? [node] : this.nodes, this.#ports, {
       isNew: false,
       rejoins: false,
-      version: this.versionOf(node),
+      version: this.versions.chosen(node),
       settings: this.settings,
       isAbsent: (other) => this.absences.has(other),
       hasLocalhostPorts: this.#store.localhostPorts !== undefined,
@@ -157,7 +154,7 @@ export class StoreCluster<Connection> {
     this.#haveServed.delete(node);
     this.#haveStarted.delete(node);
     this.absences.delete(node);
-    this.versions.delete(node);
+    this.versions.reset(node);
     this.nodes = nodes;
     this.#isPrepared = undefined;
     this.#haveJoined = undefined;
@@ -280,7 +277,7 @@ export class StoreCluster<Connection> {
   }
 
   async #useImage(node: Node): Promise<void> {
-    const image = this.#releases.imageOf(this.versionOf(node));
+    const image = this.#releases.imageOf(this.versions.chosen(node));
     if (image !== undefined) await node.image?.use(image);
   }
 
@@ -296,6 +293,7 @@ export class StoreCluster<Connection> {
     }
     if (!isCommand(started)) this.programs = Object.keys(started);
     this.countStart(node, view.isNew || view.rejoins);
+    this.versions.recordStart(node, view.version);
     const own = startCommand(started, node.image);
     const { env, ...command } = this.#placement?.command(node, own) ?? own;
     const { incarnation } = this.epochOf(node);

@@ -2,9 +2,11 @@
 // whether an exit is a crash, here as in the final check.
 
 import { crashSite, exceptionOf } from '../../core/crash-logs/crash-site.ts';
+import { crashedText } from '../../core/crash-logs/crashed-text.ts';
 import { hadMemoryFault, hasGivenUp, isPlainStop, reasonOf } from '../../core/crash-logs/exit-kind.ts';
 import { registerFrame } from '../../core/crash-logs/register-frames.ts';
 import type { Node, NodeName, UnexpectedExit } from '../../core/environment.ts';
+import type { RunningVersion } from '../../core/system.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../../core/time/clock.ts';
 import { realTime } from '../../core/time/run-time.ts';
@@ -109,7 +111,19 @@ export class ExitWatch {
   /** The node lives on, so there is nothing to restart. */
   #onChildCrash(exit: UnexpectedExit, delayMs: number): void {
     const time = (this.#clock?.now() ?? -1) - delayMs * nanosPerMs;
-    this.#state.exits.push({ ...exit, ...(time < 0 ? { stage: 'startup' } : { stage: 'operations', time }) });
+    this.#state.exits.push({
+      ...exit,
+      ...this.#versionOf(exit.node),
+      ...(time < 0 ? { stage: 'startup' } : { stage: 'operations', time }),
+    });
+  }
+
+  #versionOf(name: NodeName): RunningVersion | undefined {
+    const node = this.nodes.find((each) => each.name === name);
+    // Other tooling decides what a running cluster runs.
+    if (node === undefined || this.#plan.environment.attached !== undefined) return undefined;
+    const role = systemOfNode(this.#plan.system, name);
+    return role.startedVersion?.(node) ?? (role.releases && { version: role.releases.of(node) });
   }
 
   #withFacts(exit: UnexpectedExit): RecordedExit {
@@ -124,6 +138,7 @@ export class ExitWatch {
     const isUnplanned = exit.isRequested !== true;
     return {
       ...exit,
+      ...this.#versionOf(node),
       stage,
       ...(system.listsOutage(reasonOf(exit)) && { hasListedOutage: true }),
       ...(lastOpTime !== undefined && { time: lastOpTime }),
@@ -235,7 +250,7 @@ export class ExitWatch {
 
   #onCrash(exit: RecordedExit, isRestarted: boolean): void {
     const { node } = exit;
-    this.#state.observer.note?.(`${node} crashed (${exit.signal ?? `exit code ${exit.code}`})`);
+    this.#state.observer.note?.(`${node} ${crashedText(exit)} (${exit.signal ?? `exit code ${exit.code}`})`);
     const isKnown = this.#isKnownCrash(exit);
     this.hasNewCrash ||= !isKnown;
     this.#crashed.add(node);

@@ -1,8 +1,10 @@
 // Explains a crash with the decisive line of its log, and names it so that crashes from the same bug can be grouped.
 
 import type { UnexpectedExit } from '../environment.ts';
+import type { RunningVersion } from '../system.ts';
 import { crashPlace, registerPlace } from './crash-place.ts';
 import { exceptionReason, findCrashReport } from './crash-report.ts';
+import { crashedText } from './crashed-text.ts';
 import { type FatalException, findFatalException } from './fatal-exception.ts';
 import { errorLine, excerptParts, significantLines } from './process-log.ts';
 import { registerFrame } from './register-frames.ts';
@@ -12,9 +14,9 @@ type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords'>;
 const maxLength = 300;
 
 /** Such as `crashed with SIGABRT: raft.c:5: apply: Assertion … failed.` */
-export function describeCrash(exit: Exit): string {
+export function describeCrash(exit: Exit, running: Partial<RunningVersion> = {}): string {
   const { reason, lastLine } = explain(exit);
-  const crashed = `crashed with ${describeStatus(exit)}`;
+  const crashed = `${crashedText(running)}${running.downgradedFrom === undefined ? '' : ','} with ${describeStatus(exit)}`;
   const frame = registerFrame(exceptionOf(exit));
   const place = frame === undefined ? '' : `; in ${frame.function} (${frame.file}:${frame.line})`;
   if (reason !== undefined) return `${crashed}: ${reason.slice(0, maxLength)}${place}`;

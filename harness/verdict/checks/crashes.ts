@@ -7,7 +7,6 @@ import { plural } from '../../../checkers/plural.ts';
 import { crashSite, describeCrash } from '../../core/crash-logs/crash-site.ts';
 import { describeExit } from '../../core/crash-logs/describe-exit.ts';
 import { defined } from '../../core/defined.ts';
-import type { UnexpectedExit } from '../../core/environment.ts';
 import { kindOfError } from '../../core/error-kind.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
@@ -55,18 +54,13 @@ export function judgeExits(run: JudgedRun, nodes: readonly string[]): Judgement 
 /** A crash is a violation, named after its crash site. */
 function crashResult(
   history: History,
-  exits: readonly UnexpectedExit[],
+  exits: readonly RecordedExit[],
   nodes: readonly string[],
 ): CheckResult | undefined {
   const violations = distinctViolations(
     exits.map((exit) => ({
       name: crashSite(exit, nodes),
-      sentence: withPowerDamage(
-        `${exit.child === undefined ? '' : 'a child process of '}${exit.node} ${describeCrash(exit)}`,
-        history,
-        exit.node,
-        exit.time ?? -Infinity,
-      ),
+      sentence: crashSentence(exit, history),
     })),
   );
   const [first] = violations;
@@ -79,7 +73,17 @@ function crashResult(
   };
 }
 
+function crashSentence(exit: RecordedExit, history: History): string {
+  const { node, child, version, downgradedFrom, time = -Infinity } = exit;
+  const crash = describeCrash(exit, defined({ version, downgradedFrom }));
+  const subject = child === undefined ? node : `a child process of ${node}`;
+  const sentence = withPowerDamage(`${subject} ${crash}`, history, node, time);
+  return downgradedFrom === undefined
+    ? sentence
+    : `${sentence}; if the store does not support downgrades, set canDowngrade: false in the adapter`;
+}
+
 /** The members that the details in results.json have. */
-function plainExit({ node, code, signal, lastWords, time }: UnexpectedExit) {
-  return { node, code, signal, lastWords, ...defined({ time }) };
+function plainExit({ node, code, signal, lastWords, time, version, downgradedFrom }: RecordedExit) {
+  return { node, code, signal, lastWords, ...defined({ time, version, downgradedFrom }) };
 }

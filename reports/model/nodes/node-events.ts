@@ -2,6 +2,7 @@
 
 import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { crashedText } from '../../../harness/core/crash-logs/crashed-text.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { findDetails } from '../../../harness/verdict/check-details.ts';
 
@@ -21,9 +22,12 @@ const changes = new Map<string, 'removed' | 'added'>([
 ]);
 
 export function nodeEvents({ history, result }: Pick<TestRun, 'history' | 'result'>): readonly NodeEvent[] {
-  const crashes = (findDetails(result, 'crashes') ?? []).flatMap(({ node, time, site }): NodeEvent[] =>
-    time === undefined ? [] : [{ kind: 'crash', node, time, text: `${node} crashed (${site})` }],
-  );
+  const crashes = (findDetails(result, 'crashes') ?? []).flatMap((crash): NodeEvent[] => {
+    const { node, time, site } = crash;
+    return time === undefined
+      ? []
+      : [{ kind: 'crash', node, time, text: `${node} ${crashedText(crash)} (${site})` }];
+  });
   return [...crashes, ...membershipChanges(history)];
 }
 
