@@ -16,6 +16,8 @@ export type Condition = 'started' | 'healthy' | 'completed';
 export interface Service {
   readonly name: string;
   readonly nodes: readonly string[];
+  /** As the Compose file names it. If it is built, the container has it under another name. */
+  readonly image?: string;
   readonly container: NodeContainer;
   readonly build?: ImageBuild;
   readonly dependsOn: Readonly<Record<string, Condition>>;
@@ -54,7 +56,11 @@ export function composeServices(config: ComposeConfig, binds: Binds): readonly S
         ...networkOf(name, service, config),
         mounts: mountsOf(service, config, binds),
       },
-      ...defined({ build: buildOf(service), healthcheck: disable === true ? ['NONE'] : test }),
+      ...defined({
+        image: service.image,
+        build: buildOf(service),
+        healthcheck: disable === true ? ['NONE'] : test,
+      }),
       dependsOn: Object.fromEntries(
         dependencies.map(([other, { condition = '' }]) => [other, conditions[condition] ?? 'started']),
       ),

@@ -111,7 +111,7 @@ export interface Store<Connection = StoreNode> {
   readonly dockerfile?: string;
   /** The Dockerfile's build context, relative to the adapter. Default: the Dockerfile's directory. */
   readonly context?: string;
-  /** The store's versions, oldest first, for the `upgrade` fault: names, tags of `image`, or images. The default is the newest. */
+  /** The store's versions, oldest first, for the `upgrade` fault: names, images, or tags of `image` or of the Compose services' image. */
   readonly versions?: readonly string[];
   /** False if an older version cannot run on data written by a newer one. */
   readonly canDowngrade?: boolean;

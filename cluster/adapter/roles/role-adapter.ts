@@ -9,12 +9,18 @@ import type { Store } from '../adapter.ts';
 import { withMembers } from '../with-members.ts';
 import { type NodeLayout, named } from './layout.ts';
 import { nodeHooks, type StoreWithRoles } from './role-fields.ts';
+import type { ServiceVersions } from './service-versions.ts';
 
 /** A role with an image of its own inherits none of these. */
 const imageFields = ['start', 'image', 'dockerfile', 'context', 'versions', 'packages'] as const;
 
-/** The adapter with the role's fields in place of its own. `nodes` are the role's. */
-export function roleAdapter(adapter: StoreWithRoles, role: string, nodes: readonly NodeLayout[]): Store {
+/** The adapter with the role's fields in place of its own. `nodes` are the role's, and `tagged` has the versions of its services. */
+export function roleAdapter(
+  adapter: StoreWithRoles,
+  role: string,
+  nodes: readonly NodeLayout[],
+  tagged: ServiceVersions | undefined,
+): Store {
   const { ports = adapter.ports, ...fields } = adapter.roles?.[role] ?? {};
   const hasOwnImage = fields.image !== undefined || fields.dockerfile !== undefined;
   const withheld = [
@@ -28,6 +34,7 @@ export function roleAdapter(adapter: StoreWithRoles, role: string, nodes: readon
     ...Object.fromEntries(withheld.map((field) => [field, undefined])),
     ...(fields.dockerfile !== undefined && { image: `${role.toLowerCase()}-build` }),
     ...fields,
+    ...(adapter.compose !== undefined && { image: tagged?.image, versions: tagged?.versions }),
     ports: portNames,
   });
   const hasDefaultCommand = adapter.compose !== undefined || (store.image ?? store.versions) !== undefined;
@@ -74,9 +81,12 @@ export function softwareOfRoles(
       plain.push(software);
       continue;
     }
-    // A role's own software already has the replacement, beside its older versions.
-    const image = service && replaced.get(name);
-    containers[name] = image === undefined ? container : { ...container, images: [image] };
+    // A role with an image or with versions already has the replacement among its images.
+    const replacement = replaced.get(name);
+    containers[name] = {
+      ...container,
+      images: images ?? (replacement === undefined ? container.images : [replacement]),
+    };
     const build = service?.build ?? (dockerfile === undefined ? undefined : { dockerfile, context });
     if (build !== undefined) builds[container.images.at(-1) ?? ''] = build;
   }

@@ -15,6 +15,7 @@ import { OrderedStartup } from './ordered-startup.ts';
 import { replacedImages, roleAdapter, softwareOfRoles } from './role-adapter.ts';
 import { nodeHooks, type StoreWithRoles } from './role-fields.ts';
 import { commandWithRunAddresses } from './run-addresses.ts';
+import { serviceVersions } from './service-versions.ts';
 
 export interface SystemOptions {
   /** How errors name the adapter. */
@@ -38,7 +39,8 @@ export function rolesSystem(
   const startup = new OrderedStartup(layouts, (node) => systemOf(node));
   const lifecycle = lifecycleOf(startup, layouts);
   const roles = [...groupBy(layouts, ({ role }) => role)].map(([name, members]): SystemRole => {
-    const store = roleAdapter(adapter, name, members);
+    const tagged = services && withSubject(subject, () => serviceVersions(adapter, name, layouts, replaced));
+    const store = roleAdapter(adapter, name, members, tagged);
     const problem = validateStore(store);
     if (problem !== undefined) throw new UsageError(`${subject} ${problem} (for the role ${name})`);
     const isStandIn = adapter.roles?.[name]?.standIn === true;
@@ -52,7 +54,7 @@ export function rolesSystem(
       () => nodes,
       nodeHooks.some((hook) => store[hook] !== undefined),
     );
-    const ownImage = services === undefined ? replaced.get(members[0]?.name ?? '') : undefined;
+    const ownImage = services === undefined ? replaced.get(members[0]?.name ?? '') : tagged?.replacement;
     return {
       name,
       nodes: members.map((node) => node.name),

@@ -7,7 +7,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const maxCount = 15;
 /** The Compose file says how its services start. */
-const startFields = ['start', 'image', 'dockerfile', 'context', 'packages', 'versions', 'files', 'count'];
+const startFields = ['start', 'image', 'dockerfile', 'context', 'packages', 'files', 'count'];
 
 /** A clause without its subject, or `undefined` if the fields are valid. */
 export function findLayoutError(adapter: StoreWithRoles): string | undefined {
