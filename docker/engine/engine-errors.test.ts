@@ -107,6 +107,18 @@ describe('an image that cannot be built', () => {
   });
 
   it.each([
+    'no matching manifest for linux/amd64 in the manifest list entries',
+    "pull access denied for base, repository does not exist or may require 'docker login'",
+  ])('without a base image: the engine answers 404, because of %s', async (reason) => {
+    await engineThat((request, query) =>
+      request === 'POST /images/create'
+        ? { status: 404, body: { message: reason } }
+        : healthy(request, query),
+    );
+    expect(await failureOf(() => ensure('somewhere/base'))).toContain(reason);
+  });
+
+  it.each([
     '{"error":"unexpected EOF"}',
     '{"errorDetail":{"message":"unexpected EOF"}}',
     '{"errorDetail":{"code":1,"message":"unexpected EOF"},"error":"unexpected EOF"}',

@@ -4,7 +4,7 @@
 import { relative } from 'node:path';
 import type { DebianRelease } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
-import { type Engine, reasonOf, statusOf } from '../engine/engine.ts';
+import { type Engine, reasonOf } from '../engine/engine.ts';
 import { registryLogin } from '../engine/registry-login.ts';
 import { errorOf, type ProgressEvent } from './build-progress.ts';
 import { besideDist } from './image-inputs.ts';
@@ -143,7 +143,6 @@ export async function pullImage(
     );
     return undefined;
   } catch (error) {
-    if (statusOf(error) === 404) return withProblem('the registry has no such image, or requires a login');
     return withProblem(reasonOf((error as Error).cause ?? error));
   }
 }

@@ -5,6 +5,7 @@ import { EnvironmentError } from '../../harness/core/errors.ts';
 import type { Engine } from '../engine/engine.ts';
 import { nameOf } from '../engine/hosts.ts';
 import { imageOnEngine } from './base-image.ts';
+import { errorOf, type ProgressEvent } from './build-progress.ts';
 
 /** Generous enough for a slow connection. */
 const copyTimeoutMs = 15 * 60_000;
@@ -24,12 +25,21 @@ export async function copyImage(
   }
   note(`copying the image ${name} to ${nameOf(to)}`);
   const image = await from.attempt(`read the image ${name}`, (docker) => docker.getImage(name).get());
-  await loadImage(to, image, `copy the image ${name} to ${nameOf(to)}`);
+  const output = await loadImage(to, image, `copy the image ${name} to ${nameOf(to)}`);
   if ((await imageOnEngine(to, name)) === undefined)
-    throw new EnvironmentError(`the image ${name} is missing on ${nameOf(to)} after it was copied`);
+    throw new EnvironmentError(
+      `the image ${name} is missing on ${nameOf(to)} after it was copied${loadReason(output)}`,
+    );
 }
 
 /** Sends an image archive to the engine, and returns the engine's output. `what` completes "could not …". */
 export function loadImage(engine: Engine, archive: NodeJS.ReadableStream, what: string): Promise<string> {
   return engine.attempt(what, async (docker) => text(await docker.loadImage(archive)), copyTimeoutMs);
+}
+
+/** The engine's error in the output of `loadImage`, as ` (REASON)`. Empty if there is none. */
+export function loadReason(output: string): string {
+  const events = output.split('\n').filter((line) => /^\{"error.*\}\s*$/.test(line));
+  const [reason] = events.map((line) => errorOf(JSON.parse(line) as ProgressEvent));
+  return reason === undefined ? '' : ` (${reason.replaceAll(/\s+/g, ' ')})`;
 }

@@ -9,7 +9,7 @@ import { isImageArchive } from '../../harness/core/images/image-name.ts';
 import { Engine } from '../engine/engine.ts';
 import { archiveDigest } from '../unpack/image-archive.ts';
 import { imageOnEngine, pullImage } from './base-image.ts';
-import { loadImage } from './copy-image.ts';
+import { loadImage, loadReason } from './copy-image.ts';
 import { buildDockerfile, type ImageOptions } from './image.ts';
 
 export interface StoreImage {
@@ -91,6 +91,6 @@ async function loadArchive(engine: Engine, path: string, digest: string, { note 
   const loaded = (await imageOnEngine(engine, digest)) ?? (await imageOnEngine(engine, loadedName));
   if (loaded !== undefined) return loaded.id;
   throw new EnvironmentError(
-    `the Docker engine could not load ${path}; Docker before version 25 reads only archives from "docker save"`,
+    `the Docker engine could not load ${path}${loadReason(output)}; Docker before version 25 reads only archives from "docker save"`,
   );
 }

@@ -5,6 +5,8 @@ import { errorText } from '../../harness/core/error-text.ts';
 
 const maxJsonBytes = 16 * 2 ** 20;
 
+export class MissingMemberError extends Error {}
+
 /** An image archive's members by name. They are stored under numbers, so their names never reach the file system. */
 export class Members {
   readonly files = new Map<string, string>();
@@ -17,7 +19,7 @@ export class Members {
 
   file(name: string): string {
     const file = this.find(name);
-    if (file === undefined) throw new Error(`it lacks ${name}`);
+    if (file === undefined) throw new MissingMemberError(`it lacks ${name}`);
     return file;
   }
 

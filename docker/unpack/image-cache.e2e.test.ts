@@ -122,6 +122,39 @@ describe('unpacking an image', () => {
     expect(await unpackImage('store', {}, { ...options, pinned: id })).toMatchObject({ id });
   });
 
+  it('blames the engine for an export that lacks a layer, and the file for an archive that does', async () => {
+    const id = digestOf('a manifest');
+    const archive = tarOf([
+      { path: 'config.json', content: configOf([Buffer.from('layer')]) },
+      { path: 'manifest.json', content: JSON.stringify([{ Config: 'config.json', Layers: ['blobs/0'] }]) },
+    ]);
+    await using fake = await fakeEngine((request, query) => {
+      if (request === `GET /images/${id}/get`) return { status: 200, body: archive.toString('latin1') };
+      const isInspected = [id, 'store'].some((name) => request === `GET /images/${name}/json`);
+      return isInspected ? { status: 200, body: { Id: id } } : healthy(request, query);
+    });
+    vi.stubEnv('DOCKER_HOST', fake.host);
+    const options = { note: () => {}, signal: new AbortController().signal };
+    await expect(unpackImage('store', {}, options)).rejects.toThrow(
+      /^the Docker engine exported an incomplete image for store: it lacks blobs\/0\. .*docker rmi/,
+    );
+    await expect(unpack(archive)).rejects.toThrow(/^cannot read the image \S+: it lacks blobs\/0$/);
+  });
+
+  it("passes on the engine's reason for not loading an archive", async () => {
+    const body = '{"stream":"Loading"}\r\n{"errorDetail":{"message":"no space left"}}\r\n';
+    await using fake = await fakeEngine((request, query) =>
+      request === 'POST /images/load' ? { status: 200, body } : healthy(request, query),
+    );
+    vi.stubEnv('DOCKER_HOST', fake.host);
+    const path = join(directory, 'image.tar');
+    writeFileSync(path, savedArchive(layers, config));
+    const options = { note: () => {}, signal: new AbortController().signal };
+    await expect(ensureStoreImage(await Engine.open(), path, {}, options)).rejects.toThrow(
+      `could not load ${path} (no space left)`,
+    );
+  });
+
   it('applies whiteouts to lower layers only, in whichever order they come', async () => {
     const { root } = await unpackLayers(
       ['a/gone', 'a/stays', 'b/old', 'b/c/old', 'd/file', 'e'].map((path) => ({ path })),

@@ -16,6 +16,7 @@ import { Engine } from '../engine/engine.ts';
 import { imageOnEngine } from '../images/base-image.ts';
 import { ensureStoreImage } from '../images/store-image.ts';
 import { applyLayer } from './apply-layer.ts';
+import { MissingMemberError } from './archive-members.ts';
 import { readImageArchive, unreadableImage } from './image-archive.ts';
 import { SizeLimit } from './size-limit.ts';
 import { markInUse, trimCache } from './trim-cache.ts';
@@ -156,10 +157,19 @@ async function unpack(name: string, source: Source, signal: AbortSignal): Promis
     return image;
   } catch (error) {
     signal.throwIfAborted();
+    if (error instanceof MissingMemberError && source.id !== undefined) throw incompleteExport(name, error);
     throw error instanceof EnvironmentError ? error : unreadableImage(name, error);
   } finally {
     await rm(work, { recursive: true, force: true });
   }
+}
+
+/** The containerd image store does not download a layer that it has already unpacked for another image (moby/moby#49784). */
+function incompleteExport(name: string, error: MissingMemberError): EnvironmentError {
+  return new EnvironmentError(
+    `the Docker engine exported an incomplete image for ${name}: ${error.message}. Its containerd image store does that if another image has the same layers, compressed differently (moby/moby#49784). Remove both images with "docker rmi" and pull or build this one again, or use --env docker`,
+    { cause: error },
+  );
 }
 
 /** Removes what killed processes were unpacking. The age spares processes in other containers that share the cache. */
