@@ -7,8 +7,10 @@ import { EnvironmentError } from '../harness/core/errors.ts';
 import { imagesOfNode } from '../harness/core/images/node-container.ts';
 import { portNumbers } from '../harness/core/port-numbers.ts';
 import { brokenDiskReason } from '../harness/core/process/lossy-disk.ts';
+import { eventually } from '../harness/core/process/os-process.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
-import { awaitReachable } from '../harness/network/links/client-probe.ts';
+import { probePort } from '../harness/network/helper/protocol.ts';
+import { destinationOf } from '../harness/network/links/destination.ts';
 import type { CaptureTap } from './capture/capture-tap.ts';
 import { DockerNode } from './docker-node.ts';
 import type { Engine } from './engine/engine.ts';
@@ -161,12 +163,18 @@ export async function startHelpers(
   const peers = helpers.flatMap(({ connection }) => connection.hello.addresses);
   const confined = helpers.filter((_, i) => !hasEgress(parts, wanted.nodes[i] ?? ''));
   await Promise.all(confined.map(({ connection }) => connection.ask({ kind: 'block-egress', peers })));
-  await Promise.all(
-    helpers.map(({ clientProbe }, i) =>
-      awaitReachable(clientProbe, engineOf(wanted.nodes[i] ?? '').unreachableAdvice),
-    ),
-  );
+  await Promise.all(helpers.map((helper, i) => awaitReachable(helper, engineOf(wanted.nodes[i] ?? ''))));
   return helpers;
+}
+
+/** Throws EnvironmentError if this machine cannot reach a node's helper, since clients could not reach the node either. */
+async function awaitReachable({ clientProbe, connection }: Helper, engine: Engine): Promise<void> {
+  const [timeoutMs, intervalMs] = [20_000, 200];
+  const isReached = async () => (await destinationOf(clientProbe, connection, probePort)) === 'node';
+  if (await eventually(isReached, timeoutMs, intervalMs)) return;
+  throw new EnvironmentError(
+    `no node can be reached at ${clientProbe.host}:${clientProbe.port}: ${engine.unreachableAdvice}`,
+  );
 }
 
 async function routeLocalhost(wanted: Wanted, helpers: readonly Helper[]): Promise<void> {

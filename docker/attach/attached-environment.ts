@@ -32,7 +32,7 @@ interface AttachedParts {
 const lastLines = 20;
 const removalMs = 1_000;
 
-type JoinOptions = Pick<AttachedNodeParts, 'network' | 'reach' | 'record' | 'onUnexpectedExit' | 'note'> & {
+type JoinOptions = Pick<AttachedNodeParts, 'network' | 'record' | 'onUnexpectedExit' | 'note'> & {
   readonly portOf: (port: string, target: Target) => number;
   /** The helper image. */
   readonly image: string;

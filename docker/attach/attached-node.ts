@@ -16,6 +16,7 @@ import { RunningNode, type RunningNodeParts, stateAfter } from '../../harness/co
 import type { NetNode } from '../../harness/network/links/net-node.ts';
 import type { Engine } from '../engine/engine.ts';
 import { freezeContainer } from '../engine/freeze-container.ts';
+import type { ClientRoute } from './client-route.ts';
 import type { JoinedHelper } from './joined-helper.ts';
 import { addressesOn, refuseEnds, refusePauses, type Target, targetOf } from './target.ts';
 import { startTarget, type TargetChange, thawTarget } from './target-changes.ts';
@@ -27,8 +28,6 @@ export interface AttachedNodeParts extends RunningNodeParts {
   readonly helper: JoinedHelper;
   /** The network that all nodes share. */
   readonly network: string;
-  /** Where the controller and its clients reach a port of this target. */
-  readonly reach: (target: Target, port: number) => Address;
   /** Writes a change to the ledger before it is made. Returns the function that settles the entry. */
   readonly record: (change: TargetChange, target: Target) => Promise<() => Promise<void>>;
   /** Absent if the run has no clock faults. */
@@ -50,6 +49,7 @@ const endReportMs = 2_000;
 export class AttachedNode extends RunningNode implements Node, NetNode {
   readonly #parts: AttachedNodeParts;
   #target: Target;
+  #route: ClientRoute | undefined;
   #isOff = false;
   /** The number of times that the container has exited. */
   #ends = 0;
@@ -89,7 +89,12 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
   }
 
   endpoint(port: PortName): Address {
-    return this.#parts.reach(this.#target, this.#parts.portNumber(port));
+    if (this.#route === undefined) throw this.error('this environment was brought up without clients');
+    return this.#route(this.#target, this.#parts.portNumber(port));
+  }
+
+  useRoute(route: ClientRoute): void {
+    this.#route = route;
   }
 
   /** Starts the container with its own command. */

@@ -3,10 +3,9 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { Ledger, runMark } from '../../harness/core/clean-up/ledger.ts';
-import type { Address, Environment, EnvironmentProvider, NodeName } from '../../harness/core/environment.ts';
+import type { Environment, EnvironmentProvider, NodeName } from '../../harness/core/environment.ts';
 import { errorText } from '../../harness/core/error-text.ts';
 import { EnvironmentError, ImpossibleFaultError } from '../../harness/core/errors.ts';
-import { acceptsConnections } from '../../harness/core/process/accepts-connections.ts';
 import { Engine } from '../engine/engine.ts';
 import { ownerLabel, runLabel } from '../engine/labels.ts';
 import { undoOf } from '../engine/leftovers.ts';
@@ -14,7 +13,7 @@ import { currentOwner } from '../engine/owner.ts';
 import { startReaper } from '../engine/reaper-connection.ts';
 import { ensureImage } from '../images/image.ts';
 import { AttachedEnvironment, neverAttached } from './attached-environment.ts';
-import type { AttachedNodeParts } from './attached-node.ts';
+import { findClientRoute } from './client-route.ts';
 import { recordOnEngine } from './engine-records.ts';
 import { releaseHeld } from './held-runs.ts';
 import { helperName, refuseHeld } from './joined-helper.ts';
@@ -40,8 +39,6 @@ export interface AttachOptions {
   /** The base image for the helper. */
   readonly baseImage?: string;
 }
-
-const reachTimeoutMs = 3_000;
 
 type Wanted = Parameters<EnvironmentProvider['up']>[0];
 
@@ -103,9 +100,6 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
     if (!served.includes(target)) return given[port] ?? 0;
     return portNumber(port, { ...given, ...(clientPort !== undefined && { client: clientPort }) }, served);
   };
-  const reach = wanted.ports.includes('client')
-    ? await wayToClients(engine, served, network, (target) => portOf('client', target))
-    : noClients;
   const { methods, problem: clockless } = await chooseClockMethods(engine, targets);
   const changesClocks = wanted.needs?.includes('clock') === true;
   if (changesClocks && clockless !== undefined)
@@ -163,51 +157,19 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
       clockMethods,
       limitsCpu,
       portOf,
-      reach,
       record,
       onUnexpectedExit,
       note,
     });
+    if (wanted.ports.includes('client')) {
+      const servers = environment.nodes.filter(({ name }) => served.some(({ node }) => node === name));
+      const route = await findClientRoute(engine, servers, network);
+      for (const node of environment.nodes) node.useRoute(route);
+    }
     signal.throwIfAborted();
     return environment;
   } catch (error) {
     await environment[Symbol.asyncDispose]().catch((failure: unknown) => note(errorText(failure)));
     throw error;
   }
-}
-
-/**
- * Reaches the nodes at their container addresses if possible, and otherwise through published ports. Throws
- * EnvironmentError if neither works.
- */
-async function wayToClients(
-  { host }: Engine,
-  targets: readonly Target[],
-  network: string,
-  portOf: (target: Target) => number,
-): Promise<AttachedNodeParts['reach']> {
-  const ways: readonly AttachedNodeParts['reach'][] = [
-    (target, number) => ({ host: target.networks.get(network)?.v4 ?? '', port: number }),
-    (target, number) => ({ host, port: target.publishedPorts.get(number) ?? 0 }),
-  ];
-  let silent: readonly Target[] = [];
-  for (const way of ways) {
-    const answered = await Promise.all(targets.map((target) => answers(way(target, portOf(target)))));
-    silent = targets.filter((_, i) => answered[i] !== true);
-    if (silent.length === 0) return way;
-  }
-  const names = silent.map(({ container }) => container).join(', ');
-  const ports = [...new Set(silent.map(portOf))].join(' or ');
-  throw new EnvironmentError(
-    `nothing responds on port ${ports} of ${names}; specify the store's nodes with --nodes and their port with --client-port`,
-  );
-}
-
-const noClients: AttachedNodeParts['reach'] = () => {
-  throw new EnvironmentError('this environment was brought up without clients');
-};
-
-async function answers(address: Address): Promise<boolean> {
-  if (address.port === 0) return false;
-  return acceptsConnections(address, AbortSignal.timeout(reachTimeoutMs)).catch(() => false);
 }

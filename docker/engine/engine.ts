@@ -131,6 +131,8 @@ export class Engine {
   get unreachableAdvice(): string {
     if (this.isRemote)
       return `allow this machine to reach the published ports on ${this.host}; a firewall may be blocking them`;
+    if (this.endpoint.host.kind !== 'socket')
+      return `if ${endpointText(this.endpoint)} is a tunnel, the published ports are on its other end; use that machine's own address, as in DOCKER_HOST=ssh://HOST`;
     return 'if this process runs in a container, start it with --network host; otherwise, enable the engine’s proxy for published ports (userland-proxy) or its firewall rules (iptables)';
   }
 

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
+import { silentConnections } from '../../harness/core/process/tcp-sockets.ts';
 import { all, inTurn } from '../../harness/core/settle-all.ts';
 import { families } from '../../harness/network/firewall/address-family.ts';
 import { Firewalls } from '../../harness/network/firewall/firewalls.ts';
@@ -78,6 +79,8 @@ export class NodeHelper {
         return tools.prober.received(ask);
       case 'probe-connect':
         return tools.prober.connect(ask);
+      case 'silent-connections':
+        return silentConnections(ask.port);
       case 'processes':
         return { states: processesOf(tools).states() };
       case 'signal':

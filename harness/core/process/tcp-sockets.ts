@@ -11,10 +11,13 @@ export interface TcpSocket {
   readonly remote: string;
   readonly state: string;
   readonly inode: string;
+  readonly hasReceivedData: boolean;
 }
 
 export const established = '01';
 export const listening = '0A';
+/** With TCP_DEFER_ACCEPT, a connection stays in this state until data arrives. */
+const synReceived = '03';
 
 /** Without IPv6 the kernel has only one of the tables. */
 export function allTcpSockets(): readonly TcpSocket[] {
@@ -24,10 +27,14 @@ export function allTcpSockets(): readonly TcpSocket[] {
 /** `text` is /proc/net/tcp or /proc/net/tcp6, see proc(5). */
 export function tcpSockets(text: string): readonly TcpSocket[] {
   return text.split('\n').flatMap((line) => {
-    const [number = '', local, remote, state, , , , , , inode] = line.trim().split(/\s+/);
+    const [number = '', local, remote, state, , , , , , inode, , , , ackTimeout = '0'] = line
+      .trim()
+      .split(/\s+/);
     const isHeader = !/^\d+:/.test(number);
     if (isHeader || !local || !remote || !state || !inode) return [];
-    return [{ local: addressText(local), remote: addressText(remote), state, inode }];
+    // The kernel sets the timeout of delayed ACKs when the first data arrives at an accepted socket.
+    const hasReceivedData = ackTimeout !== '0';
+    return [{ local: addressText(local), remote: addressText(remote), state, inode, hasReceivedData }];
   });
 }
 
@@ -35,6 +42,14 @@ export function tcpSockets(text: string): readonly TcpSocket[] {
 export function listenersAt({ host, port }: Address, sockets: readonly TcpSocket[]): readonly TcpSocket[] {
   const addresses = [host, '0.0.0.0', `[${'0'.repeat(32)}]`].map((address) => `${address}:${port}`);
   return sockets.filter(({ state, local }) => state === listening && addresses.includes(local));
+}
+
+/** The remote addresses of the open connections to this port that have sent it no data. */
+export function silentConnections(port: number): readonly string[] {
+  return allTcpSockets()
+    .filter(({ local, state }) => local.endsWith(`:${port}`) && [established, synReceived].includes(state))
+    .filter(({ hasReceivedData }) => !hasReceivedData)
+    .map(({ remote }) => remote);
 }
 
 /** Makes IPv4 addresses readable, also within IPv6 ones. Other addresses stay as the kernel writes them. */

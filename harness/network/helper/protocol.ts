@@ -120,7 +120,7 @@ export interface HelperProtocol {
   };
   /** From now on, the helper filters the node's DNS answers. */
   'filter-names': { ask: object; reply: null };
-  /** All the IPv4 addresses that the filter leaves out. */
+  /** All the addresses that the filter leaves out. */
   'hide-addresses': { ask: { readonly addresses: readonly string[] }; reply: null };
   /** The states of the joined container's processes: a letter for each, as in the process table. */
   processes: { ask: object; reply: { readonly states: string } };
@@ -161,6 +161,8 @@ export interface HelperProtocol {
     /** By nonce. */
     reply: { readonly connections: Readonly<Record<string, Connecting>> };
   };
+  /** The remote addresses of the open connections to this port of the node that have sent it no data. */
+  'silent-connections': { ask: { readonly port: number }; reply: readonly string[] };
   /** Removes all rules. The helper then keeps running after the controller exits. */
   keep: { ask: object; reply: null };
 }

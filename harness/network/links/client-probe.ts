@@ -2,7 +2,6 @@
 
 import { connect } from 'node:net';
 import type { Address } from '../../core/environment.ts';
-import { EnvironmentError } from '../../core/errors.ts';
 import type { ProbeVerdict } from './link-evidence.ts';
 
 const silenceMs = 200;
@@ -25,17 +24,6 @@ export async function probeAsClient(
     } else verdict = { isExpected: expected === 'answer', seen: `answered in ${answeredMs} ms` };
   }
   return verdict;
-}
-
-const reachTimeoutMs = 20_000;
-
-/** Throws EnvironmentError if this machine cannot reach a node's helper, since clients could not reach the node either. */
-export async function awaitReachable(place: Address, advice: string): Promise<void> {
-  const begun = performance.now();
-  while ((await answerOf(place, answerMs)) === undefined) {
-    if (performance.now() - begun > reachTimeoutMs)
-      throw new EnvironmentError(`no node can be reached at ${place.host}:${place.port}: ${advice}`);
-  }
 }
 
 /** Milliseconds until the answer. A proxy on the way may accept the connection, but does not answer. */
