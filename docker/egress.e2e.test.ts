@@ -9,6 +9,8 @@ import { emptyResolverAddress, probePort } from '../harness/network/helper/proto
 import type { DockerEnvironment } from './docker-environment.ts';
 import { describeDocker } from './engine.fixture.ts';
 import { helperImage } from './images/helper-image.fixture.ts';
+import { ensureToolbox } from './images/image.ts';
+import { describeDockerWithIpv6 } from './ipv6-engine.fixture.ts';
 import { dockerEnvironment } from './provider.ts';
 
 const signal = new AbortController().signal;
@@ -23,7 +25,7 @@ function attempt(node: Node | undefined, code: string): Promise<string> | undefi
   return node?.run?.({ argv: ['node', '-e', end + code] }, 60_000);
 }
 
-await describeDocker('routes out of the run', (engine) => {
+await describeDockerWithIpv6('routes out of the run', import.meta.filename, (engine) => {
   async function start(egress: true | undefined, hasContainers: boolean) {
     const { name: image } = await helperImage(engine);
     const directory = await mkdtemp(join(tmpdir(), 'faultline-egress-'));
@@ -62,13 +64,14 @@ await describeDocker('routes out of the run', (engine) => {
       timeout: 60_000,
       interval: 200,
     });
-    const { IPAddress: v4 = '', GlobalIPv6Address: v6 } =
+    const { IPAddress: v4 = '', GlobalIPv6Address: v6 = '' } =
       (await listener.inspect()).NetworkSettings.Networks[NetworkMode] ?? {};
     return { environment, v4, v6, upstreams: HostConfig.Dns };
   }
 
   it('confines an internal service, and leaves the other its route', async () => {
-    const { environment, v4, upstreams } = await start(true, true);
+    const { environment, v4, v6, upstreams } = await start(true, true);
+    expect(v6, 'no service asks for IPv6').toBe('');
     const [a, b] = environment.nodes;
     expect(await attempt(b, tcp(v4))).toBe('reached');
     expect(await attempt(b, udp(v4))).toBe('reached');
@@ -85,7 +88,8 @@ await describeDocker('routes out of the run', (engine) => {
     await environment.net.heal();
     const [, b] = environment.nodes;
     expect(await environment.blockedNodes()).toEqual([]);
-    for (const host of v6 ? [v4, v6] : [v4]) expect(await attempt(b, tcp(host))).toBe('ECONNREFUSED');
+    expect(v6, 'the host forwards IPv6, so the network has it').toMatch(/^fd/);
+    for (const host of [v4, v6]) expect(await attempt(b, tcp(host))).toBe('ECONNREFUSED');
     for (const host of Object.values(environment.helpers[0]?.addresses ?? {}))
       expect(await attempt(b, tcp(host, probePort))).toBe('reached');
     expect(await environment.blockedNodes()).toEqual(['b']);

@@ -120,12 +120,12 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   const onLost = (reason: string): void => environment.isLost(reason, wanted.onLost ?? note);
   const parts: Parts = { wanted, options, engineOf, labelled, prefix, directory, images, containers, onLost };
   try {
-    const isIpv4Only = containers !== undefined;
     const network = await makeNetwork(engines, {
       name: prefix,
       run,
       labels: labelled('network'),
-      isIpv4Only,
+      containers,
+      image: images.helper,
     });
     const { disks, whyNoPower } = await makeDisks(parts);
     stopwatch.lap('network');

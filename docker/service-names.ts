@@ -5,7 +5,7 @@ import type { Helper } from './links/helper-container.ts';
 
 export class ServiceNames {
   readonly #helpers: readonly Helper[];
-  readonly #hidden = new Set<string>();
+  readonly #hidden = new Set<Helper>();
 
   private constructor(helpers: readonly Helper[]) {
     this.#helpers = helpers;
@@ -19,11 +19,11 @@ export class ServiceNames {
   }
 
   /** Never throws: a helper that is gone ends the run. */
-  async set({ addresses: { v4 } }: Helper, isListed: boolean): Promise<void> {
-    if (isListed !== this.#hidden.has(v4)) return;
-    if (isListed) this.#hidden.delete(v4);
-    else this.#hidden.add(v4);
-    const addresses = [...this.#hidden];
+  async set(helper: Helper, isListed: boolean): Promise<void> {
+    if (isListed !== this.#hidden.has(helper)) return;
+    if (isListed) this.#hidden.delete(helper);
+    else this.#hidden.add(helper);
+    const addresses = [...this.#hidden].flatMap((hidden) => Object.values(hidden.addresses));
     await Promise.allSettled(
       this.#helpers.map(({ connection }) => connection.ask({ kind: 'hide-addresses', addresses })),
     );

@@ -14,6 +14,7 @@ export interface ComposeConfig {
 export interface ResourceConfig {
   readonly external?: unknown;
   readonly internal?: boolean;
+  readonly enable_ipv6?: boolean;
   readonly driver?: string;
   readonly driver_opts?: object;
   readonly file?: string;

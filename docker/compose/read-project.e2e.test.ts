@@ -152,6 +152,12 @@ networks: { edge: { external: true } }`);
     expect(services.map(({ container }) => container.isInternal)).toEqual([true, undefined]);
   });
 
+  it('asks for IPv6 only for a service whose network enables it', async () => {
+    const rest = '  b: { image: b }\nnetworks: { back: {}, default: { enable_ipv6: true } }';
+    const { services } = await read(service('networks: [back]', rest));
+    expect(services.map(({ container }) => container.needsIpv6)).toEqual([undefined, true]);
+  });
+
   it('quotes Compose about an invalid file', async () => {
     await expect(read(service('imgae: b'))).rejects.toThrow(/rejects compose.yaml: .*imgae/);
   });

@@ -3,7 +3,10 @@
 import type { NodeContainer } from '../../harness/core/images/node-container.ts';
 import { type ComposeConfig, nodesOfService, type ServiceConfig } from './compose-config.ts';
 
-type NetworkSettings = Pick<NodeContainer, 'aliases' | 'extraHosts' | 'dnsSearch' | 'isInternal'>;
+type NetworkSettings = Pick<
+  NodeContainer,
+  'aliases' | 'extraHosts' | 'dnsSearch' | 'isInternal' | 'needsIpv6'
+>;
 
 export function networkOf(name: string, service: ServiceConfig, config: ComposeConfig): NetworkSettings {
   const services = Object.values(config.services ?? {});
@@ -17,6 +20,7 @@ export function networkOf(name: string, service: ServiceConfig, config: ComposeC
     ...(extraHosts.length > 0 && { extraHosts }),
     ...(service.dns_search && { dnsSearch: service.dns_search }),
     ...(isInternal(service, config) && { isInternal: true }),
+    ...(needsIpv6(service, config) && { needsIpv6: true }),
   };
 }
 
@@ -67,4 +71,8 @@ function extraHostsOf({ extra_hosts: hosts = [] }: ServiceConfig): NonNullable<N
 function isInternal({ networks = {} }: ServiceConfig, config: ComposeConfig): boolean {
   const names = Object.keys(networks);
   return names.length > 0 && names.every((name) => config.networks?.[name]?.internal === true);
+}
+
+function needsIpv6({ networks = {} }: ServiceConfig, config: ComposeConfig): boolean {
+  return Object.keys(networks).some((name) => config.networks?.[name]?.enable_ipv6 === true);
 }

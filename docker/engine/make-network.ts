@@ -1,14 +1,17 @@
-// Creates the network of the nodes: a bridge for each run, with IPv4, and with IPv6 if the engine supports it. On several engines it is
-// an overlay of their Swarm.
+// Creates the network of the nodes: a bridge for each run. On several engines it is an overlay of their Swarm, which has only IPv4.
 
+import type { NodeSoftware } from '../../harness/core/environment.ts';
 import type { Engine } from './engine.ts';
+import { forwardsIpv6 } from './ipv6-forwarding.ts';
 
 interface NetworkOptions {
   readonly name: string;
   /** The run's mark, from which the private IPv6 prefix is derived. */
   readonly run: string;
-  /** Set for services that expect a Compose network, which has no IPv6. */
-  readonly isIpv4Only?: boolean;
+  /** If the nodes have containers of their own, those say whether they need IPv6. */
+  readonly containers: NodeSoftware['containers'];
+  /** The helpers' image. */
+  readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
 }
 
@@ -40,9 +43,13 @@ async function createOverlay(engine: Engine, { name, labels }: NetworkOptions): 
   return name;
 }
 
+/**
+ * For a network with IPv6, the engine turns on its host's IPv6 forwarding for good. The host then ignores router advertisements, and
+ * loses the default route that it had from them (moby/moby#43466). So nodes get IPv6 only on request, or if the host already forwards it.
+ */
 async function createBridge(
   engine: Engine,
-  { name, run, labels, isIpv4Only }: NetworkOptions,
+  { name, run, labels, containers, image }: NetworkOptions,
 ): Promise<string> {
   const base = {
     Name: name,
@@ -56,8 +63,14 @@ async function createBridge(
     EnableIPv6: true,
     IPAM: { Driver: 'default', Config: [{ Subnet: uniqueLocalPrefix(run) }] },
   };
-  // The engine may have no IPv6.
-  await (isIpv4Only === true ? create({}) : create(ipv6).catch(() => create({})));
+  if (containers !== undefined) {
+    await create(Object.values(containers).some(({ needsIpv6 }) => needsIpv6) ? ipv6 : {});
+  } else if (await forwardsIpv6(engine, image, labels)) {
+    // The engine itself may still be unable to set up IPv6.
+    await create(ipv6).catch(() => create({}));
+  } else {
+    await create({});
+  }
   return name;
 }
 

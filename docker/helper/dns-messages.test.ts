@@ -4,22 +4,28 @@ import { once } from 'node:events';
 import { expect, it, onTestFinished } from 'vitest';
 import { withoutAddresses } from './dns-messages.ts';
 
-/** Answers with 10.0.0.1, 10.0.0.2 and 10.0.0.3. Only the second record's name is compressed. */
+const typeAaaa = 28;
+
+/** Answers with 10.0.0.1 to 10.0.0.3, or fd00::1 to fd00::3. Only the second record's name is compressed. */
 function answer(query: Buffer): Buffer {
   const name = query.subarray(12, query.indexOf(0, 12) + 1);
+  const type = query[12 + name.length + 1] ?? 1;
+  const prefix: number[] = type === typeAaaa ? [0xfd, ...Array(14).fill(0)] : [10, 0, 0];
   const header = [query[0] ?? 0, query[1] ?? 0, 0x81, 0x80, 0, 1, 0, 3, 0, 0, 0, 0];
   const records = [name, [0xc0, 12], name].flatMap((owner, i) =>
-    [...owner].concat([0, 1, 0, 1, 0, 0, 2, 88, 0, 4, 10, 0, 0, i + 1]),
+    [...owner].concat([0, type, 0, 1, 0, 0, 2, 88, 0, prefix.length + 1, ...prefix, i + 1]),
   );
-  return Buffer.from([...header, ...name, 0, 1, 0, 1, ...records]);
+  return Buffer.from([...header, ...name, 0, type, 0, 1, ...records]);
 }
 
 it.each([
-  [[], ['10.0.0.1', '10.0.0.2', '10.0.0.3']],
-  [['10.0.0.1'], ['10.0.0.2', '10.0.0.3']],
-  [['10.0.0.2', '10.0.0.3', '10.0.0.9'], ['10.0.0.1']],
-  [['10.0.0.1', '10.0.0.2', '10.0.0.3'], 'ENOTFOUND'],
-])('without %j, a resolver reads %j', async (hidden, expected) => {
+  [[], 'A', ['10.0.0.1', '10.0.0.2', '10.0.0.3']],
+  [['10.0.0.1'], 'A', ['10.0.0.2', '10.0.0.3']],
+  [['10.0.0.2', '10.0.0.3', '10.0.0.9'], 'A', ['10.0.0.1']],
+  [['10.0.0.1', '10.0.0.2', '10.0.0.3'], 'A', 'ENOTFOUND'],
+  [['10.0.0.1', 'fd00:0::2'], 'AAAA', ['fd00::1', 'fd00::3']],
+  [['fd00::1', 'fd00::2', 'fd00::3'], 'AAAA', 'ENOTFOUND'],
+])('without %j, a resolver reads the %s records %j', async (hidden, type, expected) => {
   const server = createSocket('udp4', (query, { port, address }) =>
     server.send(withoutAddresses(answer(query), hidden), port, address),
   );
@@ -27,7 +33,7 @@ it.each([
   await once(server.bind(0, '127.0.0.1'), 'listening');
   const resolver = new Resolver();
   resolver.setServers([`127.0.0.1:${server.address().port}`]);
-  const found = await resolver.resolve4('db.shop').catch(({ code }: NodeJS.ErrnoException) => code);
+  const found = await resolver.resolve('db.shop', type).catch(({ code }: NodeJS.ErrnoException) => code);
   expect(found).toEqual(expected);
 });
 

@@ -1,9 +1,13 @@
 // Rewrites DNS messages, whose format is in RFC 1035, section 4.1. Pure.
 
+import { canonical } from '../../harness/network/firewall/address-family.ts';
+
 export const dnsHeaderBytes = 12;
 const [flagsAt, answerCountAt] = [2, 6];
 const nxdomain = 3;
-const typeA = 1;
+const [typeA, typeAaaa] = [1, 28];
+/** The size of a record's type, class, time to live and length. */
+const fixedBytes = 10;
 const namePointer = 0xc0;
 
 /** The query with the flags of a reply. */
@@ -23,11 +27,12 @@ export function asksForAddress(query: Buffer): boolean {
   return typeAt + 2 <= query.length && query.readUInt16BE(typeAt) === typeA;
 }
 
-/** The reply without the A records of these addresses. If no record is left, the name does not exist. */
+/** The reply without the A and AAAA records of these addresses. If no record is left, the name does not exist. */
 export function withoutAddresses(reply: Buffer, addresses: readonly string[]): Buffer {
   const questionEnd = nameEnd(reply, dnsHeaderBytes) + 4;
   const records = addressRecords(reply, questionEnd);
-  const kept = records.filter((record) => !addresses.includes(record.subarray(-4).join('.')));
+  const hidden = addresses.map(canonical);
+  const kept = records.filter((record) => !hidden.includes(addressIn(record)));
   if (kept.length === records.length) return reply;
   const start = Buffer.from(reply.subarray(0, questionEnd)).fill(0, answerCountAt, dnsHeaderBytes);
   if (kept.length === 0) return noSuchName(start);
@@ -36,15 +41,20 @@ export function withoutAddresses(reply: Buffer, addresses: readonly string[]): B
   return Buffer.concat([start, ...kept.flatMap((record) => [questionName, record])]);
 }
 
-/** The A records among the answers, each from its type to its address. */
+function addressIn(record: Buffer): string {
+  const data = record.subarray(fixedBytes);
+  if (data.length !== 16) return data.join('.');
+  return canonical(data.toString('hex').replaceAll(/(.{4})(?!$)/g, '$1:'));
+}
+
+/** The A and AAAA records among the answers, each from its type to its address. */
 function addressRecords(reply: Buffer, firstAt: number): readonly Buffer[] {
-  const fixedBytes = 10;
   const records: Buffer[] = [];
   for (let left = reply.readUInt16BE(answerCountAt), at = firstAt; left > 0; left--) {
     const start = nameEnd(reply, at);
     if (start + fixedBytes > reply.length) break;
     at = start + fixedBytes + reply.readUInt16BE(start + fixedBytes - 2);
-    if (reply.readUInt16BE(start) === typeA) records.push(reply.subarray(start, at));
+    if ([typeA, typeAaaa].includes(reply.readUInt16BE(start))) records.push(reply.subarray(start, at));
   }
   return records;
 }

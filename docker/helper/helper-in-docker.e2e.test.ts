@@ -8,7 +8,7 @@ import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import type { Grudge } from '../../harness/core/environment.ts';
 import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 import { startAttached } from '../engine/attach-stream.ts';
-import { describeDocker } from '../engine.fixture.ts';
+import { describeDockerWithIpv6 } from '../ipv6-engine.fixture.ts';
 import { runIn, type TestMachine, type TestNet, testNet } from './net-in-docker.fixture.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
@@ -16,7 +16,7 @@ const soon = { timeout: 60_000, interval: 20 };
 /** Longer than a packet and its retransmission need. */
 const silenceMs = 500;
 
-await describeDocker('the container network', (engine) => {
+await describeDockerWithIpv6('the container network', import.meta.filename, (engine) => {
   let test: TestNet;
   let opened = 0;
   const machine = (name: string): TestMachine => {

@@ -10,7 +10,7 @@ import { dnsHeaderBytes, withoutAddresses } from './dns-messages.ts';
 
 const idCount = 2 ** 16;
 
-/** `hidden` returns the IPv4 addresses to leave out. Lasts as long as the helper. Throws if the queries cannot be redirected. */
+/** `hidden` returns the addresses to leave out. Lasts as long as the helper. Throws if the queries cannot be redirected. */
 export async function startNameFilter(iptables: string, hidden: () => readonly string[]): Promise<void> {
   const [resolver = ''] = getServers();
   const [clients, upstream] = [createSocket('udp4'), createSocket('udp4')];

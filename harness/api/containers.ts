@@ -57,6 +57,8 @@ export interface NodeContainer {
   readonly dnsSearch?: readonly string[];
   /** Set if it may reach only the other nodes, whatever the adapter's `egress` says. */
   readonly isInternal?: true;
+  /** Set if the nodes' network must have IPv6 too. Docker turns on its host's IPv6 forwarding for that. */
+  readonly needsIpv6?: true;
   /** Outer mounts come before those inside them. */
   readonly mounts?: readonly Mount[];
 }

@@ -1,16 +1,18 @@
-// IPv4 and IPv6, which have separate firewalls.
-
-import { isIPv4 } from 'node:net';
+// IPv4 and IPv6, which have separate firewalls. Pure.
 
 export type Family = 'v4' | 'v6';
 
 export const families: readonly Family[] = ['v4', 'v6'];
 
+function familyOf(address: string): Family {
+  return address.includes(':') ? 'v6' : 'v4';
+}
+
 export function ofFamily(addresses: readonly string[], family: Family): string[] {
-  return addresses.filter((address) => isIPv4(address) === (family === 'v4'));
+  return addresses.filter((address) => familyOf(address) === family);
 }
 
 /** The canonical form: an IPv6 address can be written in several ways. */
 export function canonical(address: string): string {
-  return isIPv4(address) ? address : new URL(`http://[${address}]`).hostname.slice(1, -1);
+  return familyOf(address) === 'v4' ? address : new URL(`http://[${address}]`).hostname.slice(1, -1);
 }
