@@ -68,7 +68,7 @@ jobs:
           - node: "20.19"
             stages: release
           - node: "20.19"
-            stages: sanitizers newer-node mutants
+            stages: sanitizers newer-node newer-docker mutants
     steps:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
