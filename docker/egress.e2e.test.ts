@@ -7,9 +7,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Node } from '../harness/core/environment.ts';
 import { emptyResolverAddress, probePort } from '../harness/network/helper/protocol.ts';
 import type { DockerEnvironment } from './docker-environment.ts';
-import { describeDocker } from './engine.fixture.ts';
 import { helperImage } from './images/helper-image.fixture.ts';
-import { ensureToolbox } from './images/image.ts';
 import { describeDockerWithIpv6 } from './ipv6-engine.fixture.ts';
 import { dockerEnvironment } from './provider.ts';
 

@@ -6,7 +6,7 @@ import { scriptPath } from '../harness/core/process/script-path.ts';
 import { Engine } from './engine/engine.ts';
 import { forwardsIpv6 } from './engine/ipv6-forwarding.ts';
 import { describeDocker, dockerOrSkip } from './engine.fixture.ts';
-import { ensureImage } from './images/image.ts';
+import { helperImage } from './images/helper-image.fixture.ts';
 import { lacksPrivateEngine, startPrivateEngine } from './private-engine.fixture.ts';
 
 const nestedVariable = 'FAULTLINE_ON_PRIVATE_ENGINE';
@@ -34,7 +34,6 @@ export async function describeDockerWithIpv6(
 }
 
 async function hasIpv6(engine: Engine): Promise<boolean> {
-  const signal = new AbortController().signal;
-  const { name } = await ensureImage(engine, { software: 'register', note: () => {}, signal });
+  const { name } = await helperImage(engine);
   return forwardsIpv6(engine, name, {});
 }

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { execa, type ResultPromise } from 'execa';
 import { scriptPath } from '../harness/core/process/script-path.ts';
 import type { Engine } from './engine/engine.ts';
-import { ensureToolbox } from './images/image.ts';
+import { helperImage } from './images/helper-image.fixture.ts';
 
 /** The directory of an engine that runs in place of the machine's dockerd. The stage `newer-docker` of `.ci/run` sets it. */
 export const newerDocker: string | undefined = process.env['FAULTLINE_NEWER_DOCKER'];
@@ -40,8 +40,7 @@ export function lacksPrivateEngine(title: string): boolean {
 
 /** The host does not forward IPv6 at first. `shared` is the machine's engine, which supplies the base image. */
 export async function startPrivateEngine(shared: Engine): Promise<PrivateEngine> {
-  const signal = new AbortController().signal;
-  const { name: baseImage } = await ensureToolbox(shared, { note: () => {}, signal });
+  const { name: baseImage } = await helperImage(shared);
   const scripts = scriptPath('../harness/cli/end-to-end/testdata/engines');
   const host = execa(join(scripts, 'isolate.sh'), [join(scripts, 'docker.sh'), newerDocker ?? ''], {
     reject: false,
