@@ -227,7 +227,7 @@ async function stateOf(engine: Engine, name: string) {
     const looking = await docker.createContainer({
       Image,
       User: '0:0',
-      Entrypoint: ['sh', '-c', 'iptables-save -t filter | grep -v "^#"; tc qdisc show dev eth0'],
+      Entrypoint: ['sh', '-c', 'iptables -S; tc qdisc show dev eth0'],
       Tty: true,
       HostConfig: { NetworkMode: `container:${Id}`, CapAdd: ['NET_ADMIN'] },
     });
