@@ -115,7 +115,7 @@ describe('an image that cannot be built', () => {
         ? { status: 404, body: { message: reason } }
         : healthy(request, query),
     );
-    expect(await failureOf(() => ensure('somewhere/base'))).toContain(reason);
+    expect(await failureOf(() => ensure('somewhere/base'))).toContain(`cannot be pulled (${reason})`);
   });
 
   it.each([

@@ -143,7 +143,8 @@ export async function pullImage(
     );
     return undefined;
   } catch (error) {
-    return withProblem(reasonOf((error as Error).cause ?? error));
+    // docker-modem puts the status, and its own guess at the meaning, before the engine's words.
+    return withProblem(reasonOf((error as Error).cause ?? error).replace(/^\(HTTP code \d+\) .*? - /, ''));
   }
 }
 
