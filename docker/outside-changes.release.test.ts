@@ -9,7 +9,7 @@ import type { NodeSoftware, UnexpectedExit } from '../harness/core/environment.t
 import type { DockerEnvironment } from './docker-environment.ts';
 import type { DockerNode } from './docker-node.ts';
 import { describeDocker } from './engine.fixture.ts';
-import { ensureToolbox } from './images/image.ts';
+import { helperImage } from './images/helper-image.fixture.ts';
 import { dockerEnvironment } from './provider.ts';
 
 const signal = new AbortController().signal;
@@ -48,7 +48,7 @@ const cases: Case[] = [
 await describeDocker("a node's container", (engine) => {
   describe.each(["Faultline's image", "a store's own image"])('with %s', (kind) => {
     async function startNode() {
-      const { name: image } = await ensureToolbox(engine, { note: () => {}, signal });
+      const { name: image } = await helperImage(engine);
       const software: NodeSoftware | undefined = kind.includes('own') ? { images: [image] } : undefined;
       const directory = await mkdtemp(join(tmpdir(), 'faultline-outside-'));
       const exits: UnexpectedExit[] = [];
