@@ -87,7 +87,7 @@ function namesOf(steps: readonly Step[], kind: Step['kind']): readonly string[] 
 
 /** A node that has never answered a property gets this many tries, once the property holds elsewhere. It may be a standby. */
 const maxTriesOfSilentNode = 2;
-/** One that has served actions, or throws an unrecognized error, may also just shed load or lag behind. */
+/** One that has served before, or throws an unrecognized error, may just shed load, lag behind, or have closed its idle connections. */
 const maxTriesAfterErrors = 10;
 
 interface Size extends Pick<WorkloadSize, 'nodes' | 'concurrency'> {
@@ -102,17 +102,19 @@ function finalChecks(
   always: readonly string[],
   eventually: readonly string[],
   { nodes, concurrency, actions: actionNames }: Size,
+  earlierAnswers: readonly Op[] = [],
 ): OpGenerator {
   const once = (names: readonly string[]): OpGenerator => sequence(names.map((f) => ({ f })));
   const nodeOf = (process: Op['process']): number => (Number(process) % concurrency) % nodes;
   const isOpen = (f: string, node: number, final: readonly Op[], served: readonly Op[]): boolean => {
+    const isOwn = (op: Op): boolean => nodeOf(op.process) === node;
     const calls = final.filter((op) => op.f === f);
-    const own = calls.filter(({ process }) => nodeOf(process) === node);
+    const own = calls.filter(isOwn);
     if (own.some(({ type }) => type === 'ok')) return !own.some(hasPassed);
     const firstPass = calls.find(hasPassed);
     if (firstPass === undefined || own.length < maxTriesOfSilentNode) return true;
     const since = own.filter(({ index }) => index > firstPass.index);
-    const mayAnswer = own.slice(-1).some(isUnrecognized) || served.some((op) => nodeOf(op.process) === node);
+    const mayAnswer = own.slice(-1).some(isUnrecognized) || served.some(isOwn) || earlierAnswers.some(isOwn);
     return mayAnswer && since.length < maxTriesAfterErrors;
   };
   const round = (final: readonly Op[], served: readonly Op[]): readonly OpGenerator[] =>
@@ -144,7 +146,7 @@ function rechecks(always: readonly string[], eventually: readonly string[], size
       const own = lastAnswers.filter((op) => op.f === f);
       return own.length > 0 && own.every(hasPassed);
     };
-    return finalChecks(always, eventually.filter(hasHeld), size);
+    return finalChecks(always, eventually.filter(hasHeld), size, answers);
   });
 }
 

@@ -192,6 +192,34 @@ describe('the workload actions', () => {
     expect(await check({ always: { a: nothing }, eventually: { e: nothing } }, 40_000)).toEqual([]);
   });
 
+  it('checks a node again after the quiet time, although it has closed all idle connections', async () => {
+    let now = () => 0;
+    const isLate = () => now() > 30e9;
+    const use = (connection: { isOpen: boolean; closesWhenIdle?: boolean }) => {
+      if (connection.closesWhenIdle === true && isLate())
+        throw Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
+    };
+    const system = systemOf({
+      connect: async ({ name }) => ({ isOpen: true, closesWhenIdle: name === 'n1' && !isLate() }),
+      actions: { act: use },
+      eventually: { e: use },
+    });
+    const openClient: System['openClient'] = (node, ...rest) => {
+      now = () => node.time?.now() ?? 0;
+      return system.openClient(node, ...rest);
+    };
+    const { sentence, path } = await test(
+      { ...system, openClient },
+      { nodes: 2, concurrency: 8, quietTimeMs: 40_000 },
+    );
+    expect(sentence).toMatch(/^VALID/);
+    const { history } = await readSavedRun(path);
+    const checks = [...history].filter(
+      ({ f, node, type }) => f === 'e' && node === 'n1' && type !== 'invoke',
+    );
+    expect(checks.map(({ type }) => type).join(' ')).toMatch(/^ok( info| fail){2,} ok$/);
+  });
+
   it('waits more than a minute for a property, and then checks the others again', async () => {
     let tries = 0;
     const { result } = await test(
