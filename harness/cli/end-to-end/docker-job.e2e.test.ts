@@ -1,46 +1,21 @@
 // End-to-end tests of runs in containers: verdicts, and what remains on the engine after each way of ending.
 
-import { readFile, stat } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { execa } from 'execa';
 import { beforeAll, expect, it } from 'vitest';
-import type { Engine } from '../../../docker/engine/engine.ts';
-import { runLabel } from '../../../docker/engine/labels.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureImage } from '../../../docker/images/image.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eventually, processesIn, workplace } from './compiled-tool.fixture.ts';
+import { runsIn, thingsOf } from './docker-runs.fixture.ts';
 import { eachFaultOnce, patient, threeNodes } from './real-time.fixture.ts';
 
 const quick = ['--env', 'docker', '--nodes', '2', '--warm-up', '1s', '--nemesis-interval', '1500ms'];
 const aRun = ['test', 'register', ...quick, '--rate', '50', ...patient];
-
-/** A directory for one test, since the tests run at the same time. */
-function runsIn(place: Workplace, engine: Engine) {
-  const runOf = async (out: string): Promise<string> => {
-    const ledger = await readFile(join(place.path, out, 'latest', 'ledger.jsonl'), 'utf8');
-    const run = /"run":"([0-9a-f]+)"/.exec(ledger)?.[1];
-    if (run === undefined) throw new Error(`the ledger of ${out} names no run`);
-    return run;
-  };
-  return {
-    place,
-    runOf,
-    isAllGone: async (out: string) => expect(await thingsOf(engine, await runOf(out))).toEqual([]),
-    /** Waits until the run has recorded operations under a fault. */
-    whileOperating: (out: string) =>
-      eventually(300_000, async () => {
-        const history = join(place.path, out, 'latest', 'history.jsonl');
-        if ((await stat(history).catch(() => undefined)) === undefined) return undefined;
-        return /"evidence":\{"[^\n]*"status":"applied"/.test(await readFile(history, 'utf8'))
-          ? true
-          : undefined;
-      }),
-  };
-}
 
 await describeDocker('a run in Docker from the command line', (engine) => {
   beforeAll(async () => {
@@ -192,21 +167,6 @@ await describeDocker('a run in Docker from the command line', (engine) => {
     expect(exitCode).toBe(exitCodes.harnessFailure);
   });
 });
-
-/** Names of all objects of a run on the engine. */
-async function thingsOf(engine: Engine, run: string): Promise<string[]> {
-  const filters = { label: [`${runLabel}=${run}`] };
-  return engine.attempt('list what a run has', async (docker) => {
-    const containers = await docker.listContainers({ all: true, filters });
-    const networks = await docker.listNetworks({ filters });
-    const { Volumes: volumes } = await docker.listVolumes({ filters });
-    return [
-      ...containers.flatMap(({ Names: names }) => names),
-      ...networks.map(({ Name: name }) => name),
-      ...(volumes ?? []).map(({ Name: name }) => name),
-    ];
-  });
-}
 
 /** While another test makes a network, the engine deletes its jumps and inserts them again, so a single listing may lack one. */
 async function foreignRules(): Promise<string[]> {

@@ -26,7 +26,6 @@ const callsOf: Readonly<Record<string, readonly [string, string]>> = {
   clock: ['bump-clock', 'reset-clock'],
 };
 
-const holdMs = 1_000;
 const gapMs = 300;
 
 /**
@@ -37,6 +36,7 @@ export async function eachFaultOnce(
   directory: string,
   nodes: readonly string[],
   targets: Readonly<Record<string, Json>>,
+  holdMs = 1_000,
 ): Promise<string[]> {
   const faults = Object.keys(targets);
   const calls = Object.entries(targets).flatMap(([fault, value], i) => {

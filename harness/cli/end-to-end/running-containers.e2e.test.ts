@@ -1,64 +1,24 @@
 // A cluster of containers that other tooling has started: tested under faults, and left as it was, after kill -9 too.
 
-import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { helperName, helperPrefix } from '../../../docker/attach/joined-helper.ts';
-import type { Engine } from '../../../docker/engine/engine.ts';
+import { helperName } from '../../../docker/attach/joined-helper.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { ensureImage } from '../../../docker/images/image.ts';
 import { whyNoClockBinary } from '../../../docker/machines/clock/clock-in-container.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { eventually, processesIn, workplace } from './compiled-tool.fixture.ts';
 import { eachFaultOnce, untilViolation } from './real-time.fixture.ts';
+import { label, runningContainers, stateOf, testdata } from './running-containers.fixture.ts';
 
-const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
-const program = readFileSync(testdata('one-writer.mjs'), 'utf8');
-const label = 'faultline.test.running';
 const names = ['db1', 'db2', 'db3'];
 
 await describeDocker('containers that run already', (engine) => {
-  const mark = randomBytes(4).toString('hex');
-  const nameOf = (name: string) => `running-${mark}-${name}`;
-  const place = ['--env', 'containers', '--label', `${label}=${mark}`];
-  const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000'];
-  const flags = [...place, ...store, '--rate', '40'];
+  const cluster = runningContainers(engine, names);
+  const { mark, nameOf, place, flags, state, aheadSeconds } = cluster;
+  beforeAll(cluster.start, 300_000);
+  afterAll(cluster.remove);
 
-  beforeAll(async () => {
-    const signal = new AbortController().signal;
-    const { name: Image } = await ensureImage(engine, { software: 'register', note: () => {}, signal });
-    await engine.attempt('make a cluster', async (docker) => {
-      await docker.createNetwork({ Name: nameOf('net'), Labels: { [label]: mark } });
-      for (const name of names) {
-        const container = await docker.createContainer({
-          name: nameOf(name),
-          Image,
-          Hostname: name,
-          Labels: { [label]: mark },
-          User: '1000:1000',
-          Entrypoint: ['node', '--input-type=module', '-e', program],
-          HostConfig: {
-            NetworkMode: nameOf('net'),
-            RestartPolicy: { Name: name === 'db2' ? 'always' : 'no' },
-          },
-          NetworkingConfig: { EndpointsConfig: { [nameOf('net')]: { Aliases: [name] } } },
-        });
-        await container.start();
-      }
-    });
-  }, 300_000);
-
-  afterAll(async () => {
-    await engine.attempt('remove the cluster', async (docker) => {
-      await Promise.all(names.map((name) => docker.getContainer(nameOf(name)).remove({ force: true })));
-      await docker.getNetwork(nameOf('net')).remove();
-    });
-  });
-
-  const state = () => Promise.all(names.map((name) => stateOf(engine, nameOf(name))));
   let before: Awaited<ReturnType<typeof state>>;
   beforeAll(async () => {
     before = await state();
@@ -106,15 +66,6 @@ await describeDocker('containers that run already', (engine) => {
   });
 
   describe.runIf(whyNoClockBinary(engine) === undefined)('clock skew', { timeout: 600_000 }, () => {
-    /** How far the Date header of the first server is ahead, to the nearest 30 seconds, which is what `inject clock` sets it back by. */
-    async function aheadSeconds(): Promise<number> {
-      const { NetworkSettings } = await engine.attempt('look', (docker) =>
-        docker.getContainer(nameOf('db1')).inspect(),
-      );
-      const address = NetworkSettings.Networks[nameOf('net')]?.IPAddress;
-      const reply = await fetch(`http://${address}:7000/alive`).catch(() => undefined);
-      return 30 * Math.round((Date.parse(reply?.headers.get('date') ?? '') - Date.now()) / 30_000) + 0;
-    }
     const expectAhead = (seconds: number) => expect.poll(aheadSeconds, { timeout: 60_000 }).toBe(seconds);
 
     it('needs no software in the containers, and works together with kills and pauses', async () => {
@@ -219,26 +170,3 @@ await describeDocker('containers that run already', (engine) => {
     },
   );
 });
-
-/** What a test must not change: settings, state, rules, and the containers beside it. */
-async function stateOf(engine: Engine, name: string) {
-  return engine.attempt('look at a container', async (docker) => {
-    const { Id, Image, HostConfig, Config, State } = await docker.getContainer(name).inspect();
-    const looking = await docker.createContainer({
-      Image,
-      User: '0:0',
-      Entrypoint: ['sh', '-c', 'iptables -S; tc qdisc show dev eth0'],
-      Tty: true,
-      HostConfig: { NetworkMode: `container:${Id}`, CapAdd: ['NET_ADMIN'] },
-    });
-    await looking.start();
-    await looking.wait();
-    const rules = (await looking.logs({ stdout: true, stderr: true })).toString('utf8');
-    await looking.remove();
-    const beside = await docker.listContainers({
-      all: true,
-      filters: { name: [helperPrefix + Id.slice(0, 12)] },
-    });
-    return { HostConfig, Config, status: State.Status, rules, beside: beside.length };
-  });
-}
