@@ -78,6 +78,7 @@ await describeDocker("a node's container", (engine) => {
       await expect
         .poll(() => losses, soon)
         .toEqual([`the container ${container} was ${changes[command]} from outside Faultline`]);
+      await expect.poll(async () => (await engine.look(container))?.State.Paused, soon).not.toBe(true);
       expect(exits).toEqual([]);
     });
 

@@ -70,7 +70,11 @@ export class Machine {
   constructor(parts: MachineParts) {
     this.#parts = parts;
     this.files = new ContainerFiles(parts.engine, parts.container);
-    this.watch = new ContainerWatch(parts.engine, parts.container, parts.onLost);
+    this.watch = new ContainerWatch(parts.engine, parts.container, (reason) => {
+      parts.onLost(reason);
+      // If someone has paused the container, each command until the end of the run would have to time out.
+      this.thaw().catch(() => undefined);
+    });
   }
 
   /** Creates the container without starting it. */
