@@ -40,7 +40,7 @@ await describeDocker('a node in a container', (engine) => {
         signal: new AbortController().signal,
       })
     ).name;
-    await makeVolume(engine, { name: `${name}-data`, labels, isLimited: true });
+    await makeVolume(engine, { name: `${name}-data`, labels, isLimited: true, ownerId: 1000 });
     const helper = await engine.attempt('create a helper', (docker) =>
       docker.createContainer({
         name: `${name}-net`,

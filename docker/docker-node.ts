@@ -26,7 +26,6 @@ import type { Shell } from '../harness/core/process/shell.ts';
 import { withTimeout } from '../harness/core/time/clock.ts';
 import { realTime } from '../harness/core/time/run-time.ts';
 import { probePort } from '../harness/network/helper/protocol.ts';
-import { cpuShare } from './machines/cgroup.ts';
 import type { ClockRequest } from './machines/clock/clock-request.ts';
 import { type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
 import type { ContainerWatch } from './machines/container-watch.ts';
@@ -77,7 +76,10 @@ export class DockerNode implements Node {
   argv: readonly string[] = [];
   readonly #parts: DockerNodeParts;
   readonly #monitor: ProcessMonitor;
+  /** Runs the store's commands, with its rights. Undefined while the machine is off. */
   #shell: MachineShell | undefined;
+  /** Runs the commands that inject and observe faults. It is the same shell unless the node has a sidecar. */
+  #faultShell: MachineShell | undefined;
   #clock: ContainerClock | undefined;
   #powerLoss: Promise<unknown> | undefined;
   #isFrozen = false;
@@ -102,7 +104,7 @@ export class DockerNode implements Node {
     if (machine instanceof ImageMachine) this.image = this.#imageOf(machine);
     this.disk = nodeDisk({
       mount: machine.layout.volumeMount,
-      shell: () => this.#onShell(),
+      shell: () => this.#onFaultShell(),
       isLimited: () => parts.diskIsLimited,
       setReadOnly: async (readOnly) => {
         if ((await this.state()) !== 'dead')
@@ -121,7 +123,7 @@ export class DockerNode implements Node {
     const node = new DockerNode(parts);
     await parts.machine.create();
     await node.#switchOn();
-    await parts.machine.verifyMemoryLimit(node.#onShell());
+    await parts.machine.verifyLimits(node.#onShell());
     return node;
   }
 
@@ -148,7 +150,7 @@ export class DockerNode implements Node {
     }
     // A new volume holds what the image has at its mount point, which the store may need.
     if (this.image !== undefined && !this.#isUsed) return;
-    const { stdout, status } = await this.#onShell().run(this.#parts.machine.wipeScript);
+    const { stdout, status } = await this.#onFaultShell().run(this.#parts.machine.wipeScript);
     if (status !== 0) throw this.#error(`cannot wipe its data: ${stdout.trim()}`);
     // The store may also have written to the container's own file system.
     if (this.image !== undefined) await this.#replaceContainer();
@@ -164,8 +166,9 @@ export class DockerNode implements Node {
     await this.#stopped;
     const [file = ''] = argv;
     const shell = this.#onShell();
+    const faultShell = this.#onFaultShell();
     // Kill anything that the previous process left behind.
-    if (this.argv.length > 0) await shell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL));
+    if (this.argv.length > 0) await faultShell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL));
     if (this.argv.length > 0 && machine instanceof ImageMachine) await machine.emptyTmpfs();
     if (this.#hasNewSetUp) await this.syncDisk();
     this.#hasNewSetUp = false;
@@ -182,7 +185,7 @@ export class DockerNode implements Node {
     await this.#parts.setListed?.(true);
     await this.#monitor.start(shell, machine.execScript(withClock));
     this.#isContainer = command.isContainer === true;
-    this.#stopped = this.#cleanUpAfterExit(shell);
+    this.#stopped = this.#cleanUpAfterExit(faultShell);
   }
 
   /** An interpreter would report such a file as missing. */
@@ -214,7 +217,7 @@ export class DockerNode implements Node {
 
   async copyFiles(files: FileSet, target: string): Promise<void> {
     await this.#replaced;
-    await this.#parts.machine.files.copy(files, target, this.#isFrozen ? undefined : this.#shell);
+    await this.#parts.machine.files.copy(files, target, this.#isFrozen ? undefined : this.#faultShell);
   }
 
   async signal(signal: Signal): Promise<void> {
@@ -229,7 +232,7 @@ export class DockerNode implements Node {
     const timeoutMs = this.#parts.limits[signal];
     const stopSignal = signal === 'SIGTERM' ? this.image?.config.stopSignal : undefined;
     const stop = stopSignal === undefined ? undefined : { signal: stopSignal, pid: running.pid };
-    const { stdout, status } = await this.#onShell().run(
+    const { stdout, status } = await this.#onFaultShell().run(
       signalScript(signal, timeoutMs, stop),
       timeoutMs + 10_000,
     );
@@ -246,14 +249,14 @@ export class DockerNode implements Node {
   async #stopContainer(pid: number, { config }: NodeImage): Promise<void> {
     const { signal, graceMs } = stopSettings(config);
     const exited = Promise.resolve(this.#monitor.process?.exited).then(() => ({}));
-    await this.#onShell().run(`kill -${signal} ${pid}`);
+    await this.#onFaultShell().run(`kill -${signal} ${pid}`);
     if ((await withTimeout(realTime, graceMs, () => exited)) === undefined)
       throw this.#error(`its process is still running ${graceMs / 1000} s after the stop signal`);
     await this.#stopped;
   }
 
   async state(): Promise<ProcessState> {
-    const shell = this.#shell;
+    const shell = this.#faultShell;
     if (shell === undefined || this.#monitor.process === undefined) {
       // Whoever sees that the process is dead may start another, which must not be blamed for this one's crash.
       await this.#monitor.reported;
@@ -265,8 +268,8 @@ export class DockerNode implements Node {
   }
 
   async listeningPorts(on?: 'loopback'): Promise<readonly number[]> {
-    if (this.#shell === undefined || this.#isFrozen) return [];
-    const { stdout } = await this.#shell.run(socketTablesScript);
+    if (this.#faultShell === undefined || this.#isFrozen) return [];
+    const { stdout } = await this.#faultShell.run(socketTablesScript);
     // The node shares its network namespace with its helper.
     return parseListeningPorts(stdout, on, this.#parts.localhostPorts).filter((port) => port !== probePort);
   }
@@ -294,7 +297,7 @@ export class DockerNode implements Node {
   };
 
   changedFiles(withinMs: number, fault: 'power' | 'disk'): Promise<ChangedFiles> {
-    return changedFiles(this.#onShell(), this.#parts.machine.directories, withinMs, fault);
+    return changedFiles(this.#onFaultShell(), this.#parts.machine.directories, withinMs, fault);
   }
 
   readonly freezer = {
@@ -309,10 +312,9 @@ export class DockerNode implements Node {
   };
 
   readonly cpu = {
-    limit: async (share: number | undefined) => {
-      await this.#parts.machine.limitCpu(share);
-      return { share: await cpuShare(this.#onShell()) };
-    },
+    limit: async (share: number | undefined) => ({
+      share: await this.#parts.machine.limitCpu(share, this.#onShell()),
+    }),
   };
 
   get clock(): NodeClock | undefined {
@@ -328,7 +330,7 @@ export class DockerNode implements Node {
 
   /** The container keeps running after the controller has ended. */
   keep(): void {
-    this.#shell?.keep();
+    for (const shell of new Set([this.#shell, this.#faultShell])) shell?.keep();
     this.#parts.lossyDisk?.keep();
   }
 
@@ -344,15 +346,15 @@ export class DockerNode implements Node {
     const attached = await this.#parts.machine.on();
     attached.stderr.on('data', (chunk: Buffer) => this.#monitor.onOutput(chunk));
     const shell = new MachineShell(this.name, attached, (exit) => void this.#monitor.onProcessExit(exit));
+    const { machine } = this.#parts;
+    this.#faultShell = await machine.prepare(shell);
     this.#shell = shell;
     void attached.closed.then(() => this.#shell === shell && this.#markOff(this.watch.explainExit()));
-    const { machine } = this.#parts;
-    await machine.prepare(shell);
     if (this.#parts.clock === undefined) return;
     const currentShell: Shell = {
       run: async (script, timeoutMs) => {
         if (this.#shell === undefined) await this.#replaced;
-        return this.#onShell().run(script, timeoutMs);
+        return this.#onFaultShell().run(machine.asNodeUser(script), timeoutMs);
       },
     };
     this.#clock ??= await chooseClock(this.name, currentShell, this.#parts.clock, machine.layout.clockSocket);
@@ -397,6 +399,7 @@ export class DockerNode implements Node {
 
   #markOff(end?: Promise<Json | undefined>): void {
     this.#shell = undefined;
+    this.#faultShell = undefined;
     this.#isFrozen = false;
     void this.#monitor.onContainerExit(end);
   }
@@ -404,6 +407,10 @@ export class DockerNode implements Node {
   #onShell(): MachineShell {
     if (this.#shell === undefined) throw this.#error('its machine is powered off');
     return this.#shell;
+  }
+
+  #onFaultShell(): MachineShell {
+    return this.#faultShell ?? this.#onShell();
   }
 
   #port(port: PortName) {

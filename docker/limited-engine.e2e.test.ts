@@ -9,6 +9,7 @@ import type { Capability } from '../harness/core/environment.ts';
 import { helperName } from './attach/joined-helper.ts';
 import { attachedContainers } from './attach/provider.ts';
 import { describeDocker } from './engine.fixture.ts';
+import { helperImage } from './images/helper-image.fixture.ts';
 import { ensureImage } from './images/image.ts';
 import { dockerEnvironment } from './provider.ts';
 
@@ -54,6 +55,16 @@ await describeDocker('an engine with limited abilities', (engine) => {
     changeContainers((host) => ({ ...host, Memory: 0, MemorySwap: 0 }));
     await expect(dockerEnvironment({ memoryMiB: 100 }).up(wanted)).rejects.toThrow(
       '--node-memory is not possible here',
+    );
+  });
+
+  it('does not start a service whose own limits it ignores', async () => {
+    const images = [(await helperImage(engine)).name];
+    const restrictions = { memoryBytes: 2 ** 26, maxTasks: 50, cpus: 0.5 };
+    const software = { images, containers: { n1: { images, restrictions } } };
+    changeContainers((host) => ({ ...host, Memory: 0, PidsLimit: 0, CpuQuota: 0 }));
+    await expect(dockerEnvironment().up({ ...wanted, needs: [], software })).rejects.toThrow(
+      'n1: the engine does not apply its limits (memory, pids, cpu)',
     );
   });
 

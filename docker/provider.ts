@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { errorMessage } from '../checkers/error-message.ts';
 import { Ledger, runMark } from '../harness/core/clean-up/ledger.ts';
 import { defined } from '../harness/core/defined.ts';
-import type { Environment, EnvironmentProvider } from '../harness/core/environment.ts';
+import type { Environment, EnvironmentProvider, NodeSoftware } from '../harness/core/environment.ts';
 import { EnvironmentError, ImpossibleFaultError, throwIfAborted } from '../harness/core/errors.ts';
 import { whyNoSyscallFault } from '../harness/core/syscall-faults.ts';
 import { FirewallNet } from '../harness/network/links/firewall-net.ts';
@@ -49,8 +49,14 @@ export function dockerEnvironment(options: DockerOptions = {}): EnvironmentProvi
 /** What is known before an image is built. */
 function whyNoClock(request: ClockRequest | undefined, software: Wanted['software']): string | undefined {
   if (request?.whyFaketime === undefined) return undefined;
-  const reason = software && whyPackageOutOfReach(software);
+  const reason = software && (whyPackageOutOfReach(software) ?? whyNoControlFile(software));
   return reason && faketimeRefusal(reason, request.whyFaketime);
+}
+
+function whyNoControlFile({ containers = {} }: NodeSoftware): string | undefined {
+  const [node] =
+    Object.entries(containers).find(([, { restrictions }]) => restrictions?.hasReadOnlyRoot) ?? [];
+  return node && `${node} has read_only: true, so libfaketime's control file cannot be written`;
 }
 
 function refuseImpossibleClock({ needs, software }: Wanted, engines: readonly Engine[]): void {

@@ -20,16 +20,11 @@ import { directoryOnEngine } from './engine/own-container.ts';
 import { type RunImages } from './images/run-images.ts';
 import { type Helper, startHelper } from './links/helper-container.ts';
 import { clockRequest } from './machines/clock/clock-request.ts';
-import {
-  type BoundFiles,
-  mountsOfNodes,
-  mountsToFill,
-  prepareBoundFiles,
-} from './machines/container-mounts.ts';
+import { type BoundFiles, directoriesToFill, prepareBoundFiles } from './machines/container-mounts.ts';
 import { ImageMachine } from './machines/image-machine.ts';
 import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
 import { Machine } from './machines/machine.ts';
-import type { ProjectMount } from './machines/project-mount.ts';
+import { nodeUserId, type ProjectMount } from './machines/project-mount.ts';
 import { ServiceNames } from './service-names.ts';
 
 export interface DockerOptions {
@@ -75,6 +70,9 @@ function portsOf({ wanted }: Parts, node: string): ReadonlyMap<PortName, number>
 const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;
 const toolboxOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-toolbox`;
 const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') === true;
+/** A service's new volumes belong to root, as in Compose. */
+const volumeOwnerOf = ({ containers }: Parts, node: string): number =>
+  containers?.[node]?.isService ? 0 : nodeUserId;
 const hasEgress = ({ wanted, containers }: Parts, node: string): boolean =>
   wanted.egress === true && containers?.[node]?.isInternal !== true;
 
@@ -102,6 +100,7 @@ export async function makeDisks(parts: Parts): Promise<NodeDisks> {
         labels: labelled('disk', name),
         sizeMiB: isLimited ? limitedMiB : undefined,
         onBroken: (error) => parts.onLost(brokenDiskReason(name, error)),
+        ownerId: volumeOwnerOf(parts, name),
       }),
     ),
   );
@@ -114,6 +113,7 @@ export async function makeDisks(parts: Parts): Promise<NodeDisks> {
         name: volumeOf(parts, name),
         labels: labelled('data', name),
         isLimited,
+        ownerId: volumeOwnerOf(parts, name),
         device: disks[index]?.device,
       }),
     ),
@@ -209,11 +209,10 @@ export async function startNodes(
   const { wanted, options, engineOf, labelled, prefix, directory, images, containers } = parts;
   const { nodes, needs } = wanted;
   const helperOf = new Map(nodes.map((name, index) => [name, helpers[index] as Helper]));
-  const mounts = mountsOfNodes(images.own, containers);
   const boundFiles = new Map<Engine, BoundFiles>();
   for (const engine of new Set(nodes.map(engineOf))) {
     const volume = { name: `${prefix}.files`, image: images.helper, labels: labelled('data') };
-    boundFiles.set(engine, await prepareBoundFiles(engine, mounts, volume));
+    boundFiles.set(engine, await prepareBoundFiles(engine, containers ?? {}, volume));
   }
   const isService = (name: string): boolean => containers?.[name]?.isService === true;
   const names = await ServiceNames.up(
@@ -243,13 +242,19 @@ export async function startNodes(
             ? new Machine({ ...common, image: images.plain, ...defined({ mount }) })
             : new ImageMachine({
                 ...common,
+                node: name,
                 images: own,
+                sidecar: {
+                  container: companionOf(parts, name, 'sidecar'),
+                  image: images.helper,
+                  labels: labelled('sidecar', name),
+                },
                 toolboxVolume: toolboxOf(parts, name),
                 lossyDisk: disks[index],
                 prefix,
                 own: containers?.[name],
                 boundFiles: boundFiles.get(engineOf(name))?.get(name) ?? [],
-                copies: mountsToFill(mounts, name),
+                copies: directoriesToFill(containers ?? {}, name),
                 warn: (text) => wanted.note?.(`${name}: ${text}`),
               }),
         ports: publishedPorts(portsOf(parts, name), helper),

@@ -66,11 +66,29 @@ export interface ServiceConfig {
   };
   /** Compose leaves out a limit of zero. */
   readonly ulimits?: Readonly<Record<string, number | { readonly soft?: number; readonly hard?: number }>>;
+  readonly cap_add?: readonly string[];
+  readonly cap_drop?: readonly string[];
+  readonly security_opt?: readonly string[];
+  readonly read_only?: boolean;
+  /** Sizes are in bytes. */
+  readonly mem_limit?: string | number;
+  readonly memswap_limit?: string | number;
+  readonly shm_size?: string | number;
+  readonly pids_limit?: number;
+  readonly cpus?: string | number;
+  readonly cpuset?: string;
   readonly restart?: string;
   readonly post_start?: readonly { readonly command: readonly string[] }[];
   readonly scale?: number;
   readonly deploy?: {
     readonly replicas?: number;
+    readonly resources?: {
+      readonly limits?: {
+        readonly memory?: string | number;
+        readonly cpus?: string | number;
+        readonly pids?: number;
+      };
+    };
     readonly restart_policy?: { readonly condition?: string; readonly max_attempts?: number };
   };
   readonly ports?: readonly { readonly target: number; readonly protocol?: string }[];

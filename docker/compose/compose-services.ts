@@ -10,6 +10,7 @@ import type { NodeContainer, Ulimit } from '../../harness/core/images/node-conta
 import { type ComposeConfig, durationMs, nodesOfService, type ServiceConfig } from './compose-config.ts';
 import { type Binds, mountsOf } from './service-mounts.ts';
 import { networkOf, staticAddressesOf } from './service-network.ts';
+import { restrictionsOf } from './service-restrictions.ts';
 
 export type Condition = 'started' | 'healthy' | 'completed';
 
@@ -38,7 +39,8 @@ const conditions: Readonly<Record<string, Condition>> = {
   service_completed_successfully: 'completed',
 };
 
-export function composeServices(config: ComposeConfig, binds: Binds): readonly Service[] {
+/** `directory` is the project's. */
+export function composeServices(config: ComposeConfig, binds: Binds, directory = '.'): readonly Service[] {
   const entries = Object.entries(config.services ?? {}).filter(
     ([name, service]) => nodesOfService(name, service).length > 0,
   );
@@ -53,6 +55,7 @@ export function composeServices(config: ComposeConfig, binds: Binds): readonly S
         images: [imageOf(service, entries)],
         isService: true,
         ...processOf(service),
+        ...defined({ restrictions: restrictionsOf(service, directory) }),
         ...networkOf(name, service, config),
         mounts: mountsOf(service, config, binds),
       },

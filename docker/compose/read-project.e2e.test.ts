@@ -104,12 +104,37 @@ networks: { edge: { external: true } }`);
     ]);
   });
 
-  it('accepts keys that cannot matter, and names the limits that it drops', async () => {
-    const { refusals, warnings } = await read(
-      service('privileged: false, labels: [x], tty: true, x-y: 1, mem_limit: 1g, cap_add: [NET_ADMIN]'),
-    );
-    expect(refusals).toEqual([]);
-    expect(warnings).toEqual([expect.stringMatching(/ignored: a.cap_add$/)]);
+  it('accepts keys that cannot matter, and names the rights that it does not add', async () => {
+    const keys = `privileged: false, labels: [x], tty: true, x-y: 1, cpu_shares: 2, cap_add: [NET_ADMIN],
+      security_opt: ['seccomp:unconfined', 'label:disable'], deploy: { resources: { reservations: { memory: 1g } } }`;
+    const { refusals, warnings, simulatorWarnings, services } = await read(service(keys));
+    expect([...refusals, ...simulatorWarnings]).toEqual([]);
+    expect(warnings).toEqual([expect.stringMatching(/ask for: a.cap_add, a.security_opt$/)]);
+    expect(services[0]?.container.restrictions).toBeUndefined();
+  });
+
+  it('reads restrictions, and names those that the simulator cannot apply', async () => {
+    const keys = `cap_drop: [cap_kill, MKNOD], cap_add: [MKNOD], read_only: true, memswap_limit: -1, cpuset: '0',
+      security_opt: [no-new-privileges, 'seccomp:p.json', 'label=level:s0:c1', 'apparmor=unconfined'],
+      deploy: { resources: { limits: { memory: 1g, cpus: '0.5', pids: 9 } } }`;
+    const { services, simulatorWarnings } = await read(service(keys));
+    expect(services[0]?.container.restrictions).toEqual({
+      droppedCapabilities: ['KILL'],
+      securityOptions: ['no-new-privileges', `seccomp=${join(directory, 'p.json')}`, 'label=level:s0:c1'],
+      hasReadOnlyRoot: true,
+      memoryBytes: 2 ** 30,
+      memoryAndSwapBytes: -1,
+      maxTasks: 9,
+      cpus: 0.5,
+      cpuSet: '0',
+    });
+    const limits = ['cpus', 'memory', 'pids'].map((limit) => `deploy.resources.limits.${limit}`);
+    expect(simulatorWarnings[0]?.match(/(?<= a\.)[\w.]+/g)?.toSorted()).toEqual([
+      'cpuset',
+      ...limits,
+      'memswap_limit',
+      'security_opt',
+    ]);
   });
 
   it('shares only what several nodes mount and one can write', async () => {
@@ -122,7 +147,7 @@ networks: { edge: { external: true } }`);
     ]);
     expect(services[0]?.container.mounts).toEqual([
       { target: '/both', kind: 'volume', sharedAs: 'shared-1' },
-      { target: '/conf', kind: 'directory' },
+      { target: '/conf', kind: 'directory', isReadOnly: true },
       { target: '/anonymous', kind: 'volume' },
     ]);
   });

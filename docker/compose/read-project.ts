@@ -1,7 +1,7 @@
 // Reads a Compose project through `docker compose config`, which needs no engine.
 
 import { existsSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { EnvironmentError, UsageError } from '../../harness/core/errors.ts';
 import { inspectBindSource } from './bind-sources.ts';
 import { runCompose } from './compose-command.ts';
@@ -11,7 +11,12 @@ import { composeServices, type Service } from './compose-services.ts';
 import { maskOf } from './mask-values.ts';
 import { knownValues, resolvedProject, secretsOfProject } from './project-values.ts';
 import { findRefusals, type Refusal } from './refusals.ts';
-import { ignoredKeysWarnings, replacedResourcesWarnings } from './service-keys.ts';
+import {
+  addedRightsWarnings,
+  ignoredKeysWarnings,
+  replacedResourcesWarnings,
+  unsimulatedKeysWarnings,
+} from './service-keys.ts';
 import { bindPaths, nestedMountsWarning } from './service-mounts.ts';
 
 export interface Project {
@@ -19,6 +24,8 @@ export interface Project {
   /** Why Faultline must not start the project. It can still test a running one. */
   readonly refusals: readonly Refusal[];
   readonly warnings: readonly string[];
+  /** What else to warn about in the simulator. */
+  readonly simulatorWarnings: readonly string[];
   readonly secrets: readonly string[];
 }
 
@@ -42,7 +49,7 @@ export async function readProject(
   const env = { ...defaults, ...(process.env as Variables) };
   const { config, unset } = await resolveConfig(files, env);
   const binds = new Map(bindPaths(config).map((path) => [path, inspectBindSource(path)]));
-  const services = composeServices(config, binds);
+  const services = composeServices(config, binds, dirname(files[0] ?? ''));
   if (services.length === 0) throw new UsageError(`compose: ${files.join(', ')} has no services to start`);
   const resolved = resolvedProject(files, config, env);
   const addresses = services.flatMap(({ staticAddresses }) => staticAddresses);
@@ -50,6 +57,7 @@ export async function readProject(
     services,
     refusals: findRefusals(config, binds),
     warnings: [
+      addedRightsWarnings(config),
       ignoredKeysWarnings(config),
       replacedResourcesWarnings(config),
       nestedMountsWarning(config, binds) ?? [],
@@ -60,6 +68,7 @@ export async function readProject(
         ? []
         : `the run assigns its own addresses: static ones (${addresses.join(', ')}) are replaced in commands and variables, but not in files`,
     ].flat(),
+    simulatorWarnings: unsimulatedKeysWarnings(config),
     secrets: [...new Set(secretsOfProject(resolved))],
     record: composeRecord(resolved),
     mask: maskOf(

@@ -24,11 +24,16 @@ export function mountsOf(service: ServiceConfig, config: ComposeConfig, binds: B
   const shared = sharedSources(usesOf(config, binds));
   const inMemory = (service.tmpfs ?? []).map((entry): Mount => {
     const [path = '', options = ''] = entry.split(/:(.*)/s);
-    return { target: posix.resolve('/', path), kind: 'tmpfs', options };
+    const isReadOnly = options.split(',').includes('ro');
+    return { target: posix.resolve('/', path), kind: 'tmpfs', options, ...(isReadOnly && { isReadOnly }) };
   });
   const mounts = volumesOf(service, config).map((volume): Mount => {
     const index = shared.indexOf(realSourceOf(volume, binds) ?? '');
-    return { ...mountOf(volume, binds), ...(index >= 0 && { sharedAs: `shared-${index + 1}` }) };
+    return {
+      ...mountOf(volume, binds),
+      ...(volume.read_only === true && { isReadOnly: true }),
+      ...(index >= 0 && { sharedAs: `shared-${index + 1}` }),
+    };
   });
   return [...mounts, ...inMemory].toSorted((a, b) => a.target.length - b.target.length);
 }

@@ -2,6 +2,7 @@
 // only container that may change the network. The rules survive when the node is killed, because the helper does.
 
 import { createWriteStream } from 'node:fs';
+import type Dockerode from 'dockerode';
 import type { Address } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import type { NodeContainer } from '../../harness/core/images/node-container.ts';
@@ -9,8 +10,8 @@ import { HelperConnection } from '../../harness/network/helper/helper-connection
 import { emptyResolverAddress, probePort } from '../../harness/network/helper/protocol.ts';
 import { createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
-import { toolboxMount } from '../machines/image-machine.ts';
 import { dataMount } from '../machines/machine.ts';
+import { toolboxMount } from '../machines/toolbox.ts';
 
 interface HelperOptions {
   readonly container: string;
@@ -61,8 +62,10 @@ export function helperSettings(image: string, labels: Readonly<Record<string, st
   };
 }
 
-function volumeMount(Source: string | undefined, Target: string) {
-  return Source === undefined ? [] : [{ Type: 'volume' as const, Source, Target }];
+/** Unless `NoCopy` is set, an empty volume gets the files and the owner of the image's directory. */
+function volumeMount(Source: string | undefined, Target: string, NoCopy = false) {
+  const VolumeOptions = { NoCopy } as NonNullable<Dockerode.MountSettings['VolumeOptions']>;
+  return Source === undefined ? [] : [{ Type: 'volume' as const, Source, Target, VolumeOptions }];
 }
 
 export async function startHelper(engine: Engine, options: HelperOptions): Promise<Helper> {
@@ -88,7 +91,10 @@ export async function startHelper(engine: Engine, options: HelperOptions): Promi
       ...engine.publishing(ports),
       ...(options.routesLocalhost && { Sysctls: { 'net.ipv4.conf.all.route_localnet': '1' } }),
       Init: true,
-      Mounts: [...volumeMount(volume, dataMount), ...volumeMount(toolboxVolume, toolboxMount)],
+      Mounts: [
+        ...volumeMount(volume, dataMount, options.own?.isService),
+        ...volumeMount(toolboxVolume, toolboxMount),
+      ],
     },
   });
   const attached = await startAttached(engine, container);

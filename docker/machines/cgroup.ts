@@ -1,4 +1,4 @@
-// Reads a container's cgroup from inside it, under either version of cgroups.
+// A container's cgroup: its settings, and how to read them from inside it under either version of cgroups.
 
 import type { Shell } from '../../harness/core/process/shell.ts';
 
@@ -13,6 +13,14 @@ async function read(shell: Shell, version1File: string, version2File: string): P
   return stdout.trim();
 }
 
+const cpuPeriodUs = 100_000;
+
+/** The engine's settings for a `share` of one CPU, which may be Infinity. */
+export function cpuQuota(share: number): { readonly CpuPeriod: number; readonly CpuQuota: number } {
+  const CpuQuota = share === Infinity ? -1 : Math.max(1_000, Math.round(share * cpuPeriodUs));
+  return { CpuPeriod: cpuPeriodUs, CpuQuota };
+}
+
 /** The share of one CPU that the container may use; null if it is unlimited. */
 export async function cpuShare(shell: Shell): Promise<number | null> {
   // `20000 100000`, the period being optional; `max` or -1 if unlimited.
@@ -23,6 +31,10 @@ export async function cpuShare(shell: Shell): Promise<number | null> {
 
 export async function memoryLimitBytes(shell: Shell): Promise<number> {
   return Number(await read(shell, 'memory/memory.limit_in_bytes', 'memory.max')) || Infinity;
+}
+
+export async function taskLimit(shell: Shell): Promise<number> {
+  return Number(await read(shell, 'pids/pids.max', 'pids.max')) || Infinity;
 }
 
 /** How often the kernel has killed a process of the container because of its memory limit. */

@@ -1,128 +1,112 @@
-// The mounts that a node's container has besides the volumes of its image. Each is a volume of the run or a file in the container,
-// so nothing that a node writes reaches the host.
+// The mounts that a node's container has besides the volumes of its image. Each is a volume of the run or a file in one, so nothing
+// that a node writes reaches the host.
 
-import { basename, dirname, join, posix } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import type Dockerode from 'dockerode';
 import { holdsResults } from '../../harness/core/images/mounted-files.ts';
-import { imagesOfNode, type Mount, type NodeContainer } from '../../harness/core/images/node-container.ts';
+import type { Mount, NodeContainer } from '../../harness/core/images/node-container.ts';
 import type { Engine } from '../engine/engine.ts';
 import { makeVolume } from '../engine/make-volume.ts';
-import type { StoreImage } from '../images/store-image.ts';
 
 const copyTimeoutMs = 5 * 60_000;
 
-type MountsByNode = ReadonlyMap<string, readonly Mount[]>;
+type Containers = Readonly<Record<string, NodeContainer>>;
 
-/** Includes the volumes of each node's images. */
-export function mountsOfNodes(
-  images: readonly StoreImage[],
-  containers: Readonly<Record<string, NodeContainer>> = {},
-): MountsByNode {
-  const volumesOf = (node: string): readonly Mount[] =>
-    imagesOfNode(images, containers, node).flatMap(({ config }) =>
-      config.volumes.map((target): Mount => ({ target, kind: 'volume' })),
-    );
-  return new Map(
-    Object.entries(containers).map(([node, { mounts = [] }]) => [node, [...volumesOf(node), ...mounts]]),
+/** Files reach a volume only through a container, and the node's own may be read-only. This one is never started. */
+interface Courier {
+  readonly name: string;
+  /** Any image on the engine. */
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+function mountsOfNodes(containers: Containers): readonly { node: string; mount: Mount }[] {
+  return Object.entries(containers).flatMap(([node, { mounts = [] }]) =>
+    mounts.map((mount) => ({ node, mount })),
   );
 }
 
-/** The mounts whose files the node copies in. Of the nodes that share a directory, only the first does. */
-export function mountsToFill(mountsByNode: MountsByNode, node: string): readonly Mount[] {
-  const all = [...mountsByNode].flatMap(([owner, mounts]) =>
-    mounts.filter((mount) => !isBoundFile(mount, mounts)).map((mount) => ({ owner, mount })),
-  );
+/** The directories whose files the node copies in. Of the nodes that share one, only the first does. */
+export function directoriesToFill(containers: Containers, node: string): readonly Mount[] {
+  const all = mountsOfNodes(containers).filter(({ mount }) => mount.kind !== 'file');
   return all
     .filter(
       ({ mount: { sharedAs } }, i) =>
         sharedAs === undefined || all.findIndex(({ mount }) => mount.sharedAs === sharedAs) === i,
     )
-    .flatMap(({ owner, mount }) => (owner === node && mount.copyOf !== undefined ? mount : []));
+    .flatMap(({ node: owner, mount }) => (owner === node && mount.copyOf !== undefined ? mount : []));
 }
 
-/** A copy in the container will not do for a file that nodes share, that a tmpfs would hide, or that would be saved with a volume. */
-function isBoundFile({ kind, sharedAs, target }: Mount, mounts: readonly Mount[]): boolean {
-  const isInside = mounts.some(
-    (outer) => outer.kind !== 'directory' && target.startsWith(`${outer.target}/`),
-  );
-  return kind === 'file' && (sharedAs !== undefined || isInside);
+/** `sources` has the host's directory for each volume. */
+export async function fillVolumes(
+  engine: Engine,
+  sources: ReadonlyMap<string, string>,
+  courier: Courier,
+): Promise<void> {
+  await withCourier(engine, courier, [...sources.keys()], async () => {
+    for (const [volume, source] of sources) await copyDirectory(engine, courier.name, source, volume);
+  });
 }
 
 /** By node. */
 export type BoundFiles = ReadonlyMap<string, readonly Dockerode.MountSettings[]>;
 
-interface FilesVolume {
-  readonly name: string;
-  /** Any image on the engine. Files reach a volume only through a container, which is never started. */
-  readonly image: string;
-  readonly labels: Readonly<Record<string, string>>;
-}
-
-/** Copies such files into one volume of the run. Before version 26, Docker can mount a part of a volume only by its path. */
+/** Copies the mounted files into one volume, named like the courier. Before version 26, Docker can mount a part of a volume only by its path. */
 export async function prepareBoundFiles(
   engine: Engine,
-  mountsByNode: MountsByNode,
-  { name, image, labels }: FilesVolume,
+  containers: Containers,
+  courier: Courier,
 ): Promise<BoundFiles> {
-  const files = [...mountsByNode]
-    .flatMap(([node, mounts]) =>
-      mounts.filter((mount) => isBoundFile(mount, mounts)).map((mount) => ({ node, mount })),
-    )
+  const { name, labels } = courier;
+  const files = mountsOfNodes(containers)
+    .filter(({ mount }) => mount.kind === 'file')
     .map((file, index) => ({ ...file, key: file.mount.sharedAs ?? `own-${index}` }));
   if (files.length === 0) return new Map();
   await makeVolume(engine, { name, labels, isLimited: false });
-  const { Mountpoint } = await engine.attempt(`prepare the volume ${name}`, async (docker) => {
-    await docker.createContainer({
+  await withCourier(engine, courier, [name], async () => {
+    for (const [key, source] of new Map(files.map(({ key, mount }) => [key, mount.copyOf ?? ''])))
+      await copyEntry(engine, name, source, `${name}/${key}`);
+  });
+  const { Mountpoint } = await engine.attempt(`inspect the volume ${name}`, (docker) =>
+    docker.getVolume(name).inspect(),
+  );
+  const bindsOf = (owner: string): readonly Dockerode.MountSettings[] =>
+    files
+      .filter(({ node }) => node === owner)
+      .map(({ key, mount }) => ({
+        Type: 'bind',
+        Source: `${Mountpoint}/${key}`,
+        Target: mount.target,
+        ReadOnly: mount.isReadOnly === true,
+      }));
+  return new Map(Object.keys(containers).map((node) => [node, bindsOf(node)]));
+}
+
+/** The courier has each volume at `/NAME` while `work` runs. If that fails, it is removed with the run. */
+async function withCourier(
+  engine: Engine,
+  { name, image, labels }: Courier,
+  volumes: readonly string[],
+  work: () => Promise<void>,
+): Promise<void> {
+  if (volumes.length === 0) return;
+  const Mounts = volumes.map((Source) => ({ Type: 'volume' as const, Source, Target: `/${Source}` }));
+  const container = await engine.attempt(`create the container ${name}`, (docker) =>
+    docker.createContainer({
       name,
       Image: image,
       Labels: { ...labels },
       Entrypoint: ['true'],
-      HostConfig: { NetworkMode: 'none', Mounts: [{ Type: 'volume', Source: name, Target: '/files' }] },
-    });
-    return docker.getVolume(name).inspect();
-  });
-  for (const [key, mount] of new Map(files.map((file) => [file.key, file.mount])))
-    await copyIntoContainer(engine, name, { ...mount, target: `/files/${key}` });
-  const bindsOf = (owner: string): readonly Dockerode.MountSettings[] =>
-    files
-      .filter(({ node }) => node === owner)
-      .map(({ key, mount }) => ({ Type: 'bind', Source: `${Mountpoint}/${key}`, Target: mount.target }));
-  return new Map([...mountsByNode.keys()].map((node) => [node, bindsOf(node)]));
+      HostConfig: { NetworkMode: 'none', Mounts },
+    }),
+  );
+  await work();
+  await engine.attempt(`remove the container ${name}`, () => container.remove());
 }
 
-/** The container does not have to be running. Owners and modes are kept, as in a bind mount. `busy` are mount points to leave out. */
-export async function copyIntoContainer(
-  engine: Engine,
-  container: string,
-  { kind, copyOf = '', target }: Mount,
-  busy: readonly string[] = [],
-): Promise<void> {
-  const isLeftOut = (path: string): boolean =>
-    holdsResults(join(copyOf, path)) || busy.includes(posix.join(target, path));
-  const { create } = await import('tar');
-  const isFile = kind === 'file';
-  const archive = create(
-    {
-      cwd: isFile ? dirname(copyOf) : copyOf,
-      filter: (path) => isFile || path === '.' || !isLeftOut(path),
-      onWriteEntry(entry) {
-        if (isFile) entry.path = target.slice(1);
-      },
-    },
-    [isFile ? `./${basename(copyOf)}` : '.'],
-  );
-  await engine.attempt(
-    `copy ${copyOf} into the container ${container}`,
-    (docker) =>
-      docker.getContainer(container).putArchive(Readable.from(archive), { path: isFile ? '/' : target }),
-    copyTimeoutMs,
-  );
-  if (!isFile) await copyDirectoryAttributes(engine, container, copyOf, target);
-}
-
-/** The engine skips the entry `.` of an archive, which would leave the directory writable only for root. */
-async function copyDirectoryAttributes(
+/** Owners and modes are kept, as in a bind mount. `target` is relative to the container's root. */
+async function copyDirectory(
   engine: Engine,
   container: string,
   source: string,
@@ -130,20 +114,40 @@ async function copyDirectoryAttributes(
 ): Promise<void> {
   const { create } = await import('tar');
   const archive = create(
-    {
-      cwd: source,
-      noDirRecurse: true,
-      onWriteEntry(entry) {
-        entry.path = `${posix.basename(target)}/`;
-      },
-    },
+    { cwd: source, filter: (path) => path === '.' || !holdsResults(join(source, path)) },
     ['.'],
   );
-  const options = { path: posix.dirname(target), noOverwriteDirNonDir: true };
-  await engine
-    .attempt(`set the owner of ${target} in the container ${container}`, (docker) =>
-      docker.getContainer(container).putArchive(Readable.from(archive), options),
-    )
-    // The target may be a symbolic link in the image, which must stay one.
-    .catch(() => undefined);
+  await putArchive(engine, container, source, Readable.from(archive), `/${target}`);
+  // The engine skips the entry `.` of an archive, which would leave the directory writable only for root.
+  await copyEntry(engine, container, source, target);
+}
+
+/** Copies a file, or a directory without its contents. */
+async function copyEntry(engine: Engine, container: string, source: string, target: string): Promise<void> {
+  const { create } = await import('tar');
+  const archive = create(
+    {
+      cwd: dirname(source),
+      noDirRecurse: true,
+      onWriteEntry(entry) {
+        entry.path = basename(target);
+      },
+    },
+    [`./${basename(source)}`],
+  );
+  await putArchive(engine, container, source, Readable.from(archive), dirname(`/${target}`));
+}
+
+async function putArchive(
+  engine: Engine,
+  container: string,
+  source: string,
+  archive: Readable,
+  path: string,
+): Promise<void> {
+  await engine.attempt(
+    `copy ${source} into the container ${container}`,
+    (docker) => docker.getContainer(container).putArchive(archive, { path }),
+    copyTimeoutMs,
+  );
 }

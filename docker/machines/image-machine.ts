@@ -8,33 +8,43 @@ import type { Command } from '../../harness/core/environment.ts';
 import { errorText } from '../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { dataVolumeOf, type ImageConfig, locateExecutable } from '../../harness/core/images/image-config.ts';
-import type { Mount, NodeContainer, Ulimit } from '../../harness/core/images/node-container.ts';
+import {
+  hasServiceVolume,
+  type Mount,
+  type NodeContainer,
+  type Ulimit,
+} from '../../harness/core/images/node-container.ts';
 import { quoted, type Shell } from '../../harness/core/process/shell.ts';
 import type { Attached } from '../engine/attach-stream.ts';
 import { execShell } from '../engine/exec-shell.ts';
 import { makeVolume } from '../engine/make-volume.ts';
 import type { StoreImage } from '../images/store-image.ts';
-import { copyIntoContainer } from './container-mounts.ts';
+import { cpuQuota } from './cgroup.ts';
+import { fillVolumes } from './container-mounts.ts';
 import type { LossyDisk } from './lossy-disk.ts';
 import { Machine, type MachineLayout, type MachineParts, type NodeDirectories } from './machine.ts';
 import { machineScript } from './machine-script.ts';
+import type { MachineShell } from './machine-shell.ts';
+import { restrictedSettings, verifyLimits, verifyShell } from './restrictions.ts';
+import { asUser, Sidecar, type SidecarParts } from './sidecar.ts';
+import { toolboxMount, tools } from './toolbox.ts';
 
-/** The helper mounts the volume first, which fills it from the helper image. */
-export const toolboxMount = '/.faultline';
-const tools = `${toolboxMount}/bin`;
 const data = `${toolboxMount}/data`;
 
 export interface ImageMachineParts extends Omit<MachineParts, 'image' | 'mount'> {
+  readonly node: string;
   /** The machine starts with the last one. */
   readonly images: readonly StoreImage[];
   readonly toolboxVolume: string;
+  /** Used if the node has restrictions, or its clock is traced. */
+  readonly sidecar: SidecarParts;
   /** If set, it provides the devices of the node's other volumes. */
   readonly lossyDisk?: LossyDisk | undefined;
   /** The start of the names of volumes that nodes share. */
   readonly prefix: string;
   /** Set if the node has a container of its own. `images` already have its settings. */
   readonly own?: NodeContainer | undefined;
-  /** The mounts that get a copy of the host's files. */
+  /** The directories that get a copy of the host's files. */
   readonly copies: readonly Mount[];
   readonly boundFiles: readonly Dockerode.MountSettings[];
   readonly warn: (text: string) => void;
@@ -47,7 +57,12 @@ export class ImageMachine extends Machine {
     workDirectory: toolboxMount,
     clockSocket: `${toolboxMount}/tracer`,
   };
+  protected override readonly writableDirectory = toolboxMount;
   readonly #parts: ImageMachineParts;
+  readonly #sidecar: Sidecar | undefined;
+  /** Root's shell in the running container. */
+  #rootShell: Shell;
+  #user = { uid: '0', gid: '0' };
   #image: StoreImage;
   #isCreated = false;
   #ulimits: readonly Ulimit[];
@@ -58,6 +73,11 @@ export class ImageMachine extends Machine {
     this.#parts = parts;
     this.#image = image;
     this.#ulimits = parts.own?.ulimits ?? [];
+    const { engine, container, own, hasClockBinary } = parts;
+    // The clock tracer needs SYS_PTRACE to follow a process that switches to another user.
+    const needsSidecar = own?.restrictions !== undefined || hasClockBinary === true;
+    this.#sidecar = needsSidecar ? new Sidecar(engine, parts.sidecar) : undefined;
+    this.#rootShell = execShell(engine, { id: container, container }, '0', `${tools}/sh`);
   }
 
   get image(): StoreImage {
@@ -72,21 +92,54 @@ export class ImageMachine extends Machine {
   }
 
   override async create(): Promise<void> {
-    const { engine, container, labels, copies, boundFiles, lossyDisk } = this.#parts;
+    const { engine, container, helper, labels, own, lossyDisk } = this.#parts;
     for (const { Source: name } of this.#otherVolumes())
       await makeVolume(engine, { name, labels, isLimited: false, device: await lossyDisk?.deviceFor(name) });
     for (const { Source: name } of this.#sharedVolumes())
       await makeVolume(engine, { name, labels, isLimited: false });
-    await super.create();
     // Volumes keep their files when the container is replaced.
-    for (const mount of copies.filter(({ kind }) => kind === 'file' || !this.#isCreated))
-      await copyIntoContainer(
-        engine,
-        container,
-        mount,
-        boundFiles.map(({ Target }) => Target),
-      );
+    if (!this.#isCreated) await this.#fillVolumes();
     this.#isCreated = true;
+    await super.create();
+    const securityOptions = own?.restrictions?.securityOptions ?? [];
+    await this.#sidecar?.create({ container, helper, path: this.#image.config.env.PATH, securityOptions });
+  }
+
+  async #fillVolumes(): Promise<void> {
+    const { engine, copies, sidecar } = this.#parts;
+    const sources = [...this.#otherVolumes(), ...this.#sharedVolumes()].flatMap(({ Source, Target }) => {
+      const { copyOf } = copies.find(({ target }) => target === Target) ?? {};
+      return copyOf === undefined ? [] : [[Source, copyOf] as const];
+    });
+    // The sidecar does not exist yet, so its name is free.
+    const { container: name, image, labels } = sidecar;
+    await fillVolumes(engine, new Map(sources), { name, image, labels });
+  }
+
+  protected override async remove(): Promise<void> {
+    await this.#sidecar?.remove();
+    await super.remove();
+  }
+
+  override async off(): Promise<void> {
+    await super.off();
+    await this.#sidecar?.stop();
+  }
+
+  /** The node's own limit takes the place of no limit, and of one CPU if it is lower. */
+  override async limitCpu(share: number | undefined, shell: Shell): Promise<number | null> {
+    const cpus = this.#parts.own?.restrictions?.cpus;
+    if (cpus === undefined) return super.limitCpu(share, shell);
+    const wanted = share === undefined ? cpus : share * Math.min(1, cpus);
+    const { CpuQuota, CpuPeriod } = cpuQuota(wanted);
+    const found = await super.limitCpu(wanted, shell);
+    if (found === CpuQuota / CpuPeriod) return share ?? null;
+    throw new EnvironmentError(`${this.#parts.node}: the engine accepted a CPU limit, but did not apply it`);
+  }
+
+  override async verifyLimits(shell: Shell): Promise<void> {
+    await super.verifyLimits(shell);
+    await verifyLimits(this.#parts.node, shell, this.#parts.own?.restrictions);
   }
 
   /** An engine that is rootless, or runs in a container, cannot raise a limit above its own. */
@@ -102,30 +155,42 @@ export class ImageMachine extends Machine {
     }
   }
 
+  override async prepare(shell: MachineShell): Promise<MachineShell> {
+    const { node, own } = this.#parts;
+    await verifyShell(node, shell, own?.restrictions);
+    const sidecarShell = await this.#sidecar?.start();
+    this.#rootShell = sidecarShell ?? this.#rootShell;
+    const { stdout } = await shell.run(`echo "$(id -u) $(id -g) $([ -O ${data} ] && echo owner)"`);
+    const [uid = '', gid = '', owner] = stdout.trim().split(' ');
+    this.#user = { uid, gid };
+    if (!hasServiceVolume(this.#image.config, own))
+      await this.#handOverData(sidecarShell ?? shell, owner !== undefined);
+    return sidecarShell ?? shell;
+  }
+
   /** Hands the data directory to the image's user. An entrypoint that runs as root may switch to any user. */
-  override async prepare(shell: Shell): Promise<void> {
-    const { engine, container } = this.#parts;
-    const { stdout } = await shell.run(
-      `if [ "$(id -u)" = 0 ]; then [ -n "$(ls -A ${data})" ] || chmod 777 ${data} 2>/dev/null
-elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
-    );
-    const owner = stdout.trim();
-    if (owner === '') return;
-    const asRoot = execShell(engine, { id: container, container }, '0', `${tools}/sh`);
-    const changed = await asRoot.run(`chown ${quoted(owner)} ${data}`);
-    if (changed.status !== 0)
+  async #handOverData(shell: Shell, isOwner: boolean): Promise<void> {
+    const { uid, gid } = this.#user;
+    if (uid === '0') await shell.run(`[ -n "$(ls -A ${data})" ] || chmod 777 ${data}`);
+    if (uid === '0' || isOwner) return;
+    const { status, stdout } = await this.#rootShell.run(`chown ${quoted(`${uid}:${gid}`)} ${data}`);
+    if (status !== 0)
       throw new EnvironmentError(
-        `${container}: cannot give ${data} to the user ${owner}: ${changed.stdout.trim()}`,
+        `${this.#parts.container}: cannot give ${data} to the user ${uid}:${gid}: ${stdout.trim()}`,
       );
+  }
+
+  override asNodeUser(script: string): string {
+    const { uid, gid } = this.#user;
+    return this.#sidecar === undefined || uid === '0' ? script : asUser(uid, gid, script);
   }
 
   /** Under Compose, a process restarts with its container, which gets a new tmpfs and a new /dev/shm. */
   async emptyTmpfs(): Promise<void> {
-    const { engine, container, own } = this.#parts;
+    const { container, own } = this.#parts;
     const paths = [...this.#tmpfs().map(({ target }) => target), ...(own?.isService ? ['/dev/shm'] : [])];
     if (paths.length === 0) return;
-    const asRoot = execShell(engine, { id: container, container }, '0', `${tools}/sh`);
-    const { status, stdout } = await asRoot.run(this.#emptyScript(paths));
+    const { status, stdout } = await this.#rootShell.run(this.#emptyScript(paths));
     if (status !== 0) throw new EnvironmentError(`${container}: cannot empty its tmpfs: ${stdout.trim()}`);
   }
 
@@ -143,10 +208,15 @@ elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
 
   override get wipeScript(): string {
     const isCopy = (path: string) => this.#parts.copies.some(({ target }) => target === path);
-    return this.#emptyScript([
+    const directories = [
       dataVolumeOf(this.#image.config) ?? data,
-      ...this.#otherVolumes().flatMap(({ Target }) => (isCopy(Target) ? [] : Target)),
-    ]);
+      ...this.#otherVolumes().map(({ Target }) => Target),
+    ];
+    return this.#emptyScript(directories.filter((path) => !isCopy(path) && !this.#isReadOnlyMount(path)));
+  }
+
+  #isReadOnlyMount(path: string): boolean {
+    return this.#parts.own?.mounts?.some(({ target, isReadOnly }) => target === path && isReadOnly) === true;
   }
 
   /** Spares mount points, the working directory and the directories above them. Debian builds BusyBox without `-delete`. */
@@ -182,9 +252,9 @@ cd ${quoted(workingDirectory)}
 exec ${tools}/env -u SHLVL -u PWD -u OLDPWD ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map(quoted).join(' ')}`;
   }
 
-  /** Keeps the engine's default capabilities, which entrypoints need to change owners and users. */
+  /** Unless the node drops them, it keeps the engine's default capabilities, which entrypoints need to change owners and users. */
   protected override settings(isReadOnly: boolean): Dockerode.ContainerCreateOptions {
-    const { volume, toolboxVolume, hasClockBinary, own } = this.#parts;
+    const { volume, toolboxVolume, own } = this.#parts;
     const { id, config } = this.#image;
     const dataMounts = [data, dataVolumeOf(config) ?? []].flat();
     return {
@@ -195,18 +265,17 @@ exec ${tools}/env -u SHLVL -u PWD -u OLDPWD ${variables.map(quoted).join(' ')} "
       Env: [`PATH=${config.env.PATH}:${tools}`],
       Healthcheck: { Test: ['NONE'] },
       HostConfig: {
-        // The clock tracer has to follow a process that switches to another user.
-        CapAdd: hasClockBinary === true ? ['SYS_PTRACE'] : [],
+        ...restrictedSettings(own?.restrictions),
         GroupAdd: [...(own?.groups ?? [])],
         Ulimits: this.#ulimits.map(({ name, soft, hard }) => ({ Name: name, Soft: soft, Hard: hard })),
-        Tmpfs: Object.fromEntries(this.#tmpfs().map(({ target, options = '' }) => [target, options])),
+        Tmpfs: Object.fromEntries(this.#tmpfs().map((mount) => [mount.target, tmpfsOptions(mount)])),
         Mounts: [
           { Type: 'volume', Source: toolboxVolume, Target: toolboxMount },
           ...dataMounts.map((Target) => ({
             Type: 'volume' as const,
             Source: volume,
             Target,
-            ReadOnly: isReadOnly,
+            ReadOnly: isReadOnly || this.#isReadOnlyMount(Target),
           })),
           ...this.#otherVolumes(),
           ...this.#sharedVolumes(),
@@ -223,7 +292,9 @@ exec ${tools}/env -u SHLVL -u PWD -u OLDPWD ${variables.map(quoted).join(' ')} "
     const directories = (own?.mounts ?? []).filter(
       ({ kind, sharedAs }) => kind === 'directory' && sharedAs === undefined,
     );
-    const volumes = withoutDataVolume(config).map((target): Mount => ({ target, kind: 'volume' }));
+    const volumes = withoutDataVolume(config).map(
+      (target): Mount => own?.mounts?.find((mount) => mount.target === target) ?? { target, kind: 'volume' },
+    );
     return [...volumes, ...directories].map((mount) =>
       volumeMount(`${volume}-${createHash('sha256').update(mount.target).digest('hex').slice(0, 8)}`, mount),
     );
@@ -239,11 +310,15 @@ exec ${tools}/env -u SHLVL -u PWD -u OLDPWD ${variables.map(quoted).join(' ')} "
   }
 }
 
-function volumeMount(Source: string, { target, kind }: Mount): Dockerode.MountSettings {
+function volumeMount(Source: string, { target, kind, isReadOnly }: Mount): Dockerode.MountSettings {
   const VolumeOptions = { NoCopy: kind === 'directory' } as NonNullable<
     Dockerode.MountSettings['VolumeOptions']
   >;
-  return { Type: 'volume', Source, Target: target, VolumeOptions };
+  return { Type: 'volume', Source, Target: target, ReadOnly: isReadOnly === true, VolumeOptions };
+}
+
+function tmpfsOptions({ options = '', isReadOnly }: Mount): string {
+  return [options || [], isReadOnly ? 'ro' : []].flat().join(',');
 }
 
 function withParents(path: string): readonly string[] {

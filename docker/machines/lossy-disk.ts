@@ -27,12 +27,14 @@ interface LossyDiskOptions {
   readonly sizeMiB?: number | undefined;
   /** Called if a power loss fails, after which the disk cannot be used. */
   readonly onBroken: (error: unknown) => void;
+  /** The user and group ID of each volume's directory. */
+  readonly ownerId: number;
 }
 
 /** Throws EnvironmentError if the engine's machine does not allow it. */
 export async function startLossyDisk(
   engine: Engine,
-  { container, image, labels, sizeMiB, onBroken }: LossyDiskOptions,
+  { container, image, labels, sizeMiB, ownerId, onBroken }: LossyDiskOptions,
 ): Promise<LossyDisk> {
   await createAttachable(engine, {
     name: container,
@@ -61,7 +63,7 @@ export async function startLossyDisk(
   };
   const devices = new Map<string, Promise<string>>();
   const deviceFor = (volume: string): Promise<string> => {
-    const script = `mkdir /mnt/${volume}\n${makeLossyDisk(`/disk/${volume}`, `/mnt/${volume}`, sizeMiB)}`;
+    const script = `mkdir /mnt/${volume}\n${makeLossyDisk(`/disk/${volume}`, `/mnt/${volume}`, sizeMiB, ownerId)}`;
     const device = devices.get(volume) ?? run(script);
     devices.set(volume, device);
     return device;

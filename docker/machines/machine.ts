@@ -8,12 +8,13 @@ import { quoted, type Shell } from '../../harness/core/process/shell.ts';
 import { type Attached, createAttachable, endContainer, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { freezeContainer } from '../engine/freeze-container.ts';
-import { memoryLimitBytes } from './cgroup.ts';
+import { cpuQuota, cpuShare, memoryLimitBytes } from './cgroup.ts';
 import { copyClockBinary } from './clock/clock-in-container.ts';
 import { defaultClockSocket } from './clock/node-clock.ts';
 import { ContainerFiles } from './container-files.ts';
 import { ContainerWatch } from './container-watch.ts';
 import { machineScript } from './machine-script.ts';
+import type { MachineShell } from './machine-shell.ts';
 import { filesIn, nodeUserId, type ProjectMount, projectAccess } from './project-mount.ts';
 
 export interface MachineParts {
@@ -53,8 +54,6 @@ export interface NodeDirectories {
 /** The mount point of the data volume in the images that Faultline builds. */
 export const dataMount = '/data';
 
-const cpuPeriodUs = 100_000;
-
 export class Machine {
   readonly layout: MachineLayout = {
     volumeMount: dataMount,
@@ -64,6 +63,8 @@ export class Machine {
   };
   readonly files: ContainerFiles;
   readonly watch: ContainerWatch;
+  /** The engine can write here, whatever else is read-only. It contains `clockBinaryInContainer`. */
+  protected readonly writableDirectory: string = '/';
   readonly #parts: MachineParts;
   #isReadOnly = false;
 
@@ -90,11 +91,15 @@ export class Machine {
         NetworkMode: `container:${helper}`,
         // The engine's init process reaps the orphans of the node's process.
         Init: true,
-        ...(memoryBytes === undefined ? {} : { Memory: memoryBytes, MemorySwap: memoryBytes }),
+        ...(memoryBytes !== undefined &&
+          memoryBytes <= (HostConfig?.Memory ?? Infinity) && {
+            Memory: memoryBytes,
+            MemorySwap: memoryBytes,
+          }),
       },
     });
     this.watch.expect('stopped');
-    if (this.#parts.hasClockBinary === true) await copyClockBinary(engine, container);
+    if (this.#parts.hasClockBinary === true) await copyClockBinary(engine, container, this.writableDirectory);
   }
 
   protected settings(isReadOnly: boolean): Dockerode.ContainerCreateOptions {
@@ -119,18 +124,24 @@ export class Machine {
     };
   }
 
-  /** Makes the data directory usable. Called after each start of the container. */
-  async prepare(shell: Shell): Promise<void> {
+  /** Makes the data directory usable, and returns the shell for faults. Called after each start of the container, with its own shell. */
+  async prepare(shell: MachineShell): Promise<MachineShell> {
     const { dataDirectory } = this.layout;
     const { stdout, status } = await shell.run(`mkdir -p ${dataDirectory} || [ -d ${dataDirectory} ]`);
     if (status !== 0)
       throw new EnvironmentError(
         `${this.#parts.container}: cannot create the data directory: ${stdout.trim()}`,
       );
+    return shell;
+  }
+
+  /** Makes a script for the shell from `prepare` run as the node's user. */
+  asNodeUser(script: string): string {
+    return script;
   }
 
   /** An engine without the memory controller ignores the limit. */
-  async verifyMemoryLimit(shell: Shell): Promise<void> {
+  async verifyLimits(shell: Shell): Promise<void> {
     const { memoryBytes } = this.#parts;
     if (memoryBytes === undefined || (await memoryLimitBytes(shell)) <= memoryBytes) return;
     throw new EnvironmentError(
@@ -194,12 +205,10 @@ export class Machine {
     this.watch.expect('running');
   }
 
-  /** `share` of one CPU; undefined removes the limit. */
-  async limitCpu(share: number | undefined): Promise<void> {
-    const CpuQuota = share === undefined ? -1 : Math.max(1_000, Math.round(share * cpuPeriodUs));
-    await this.#act('limit the CPU of', (container) =>
-      container.update({ CpuPeriod: cpuPeriodUs, CpuQuota }),
-    );
+  /** `share` of one CPU; undefined removes the limit. Returns the share that the container then has, or null if it has no limit. */
+  async limitCpu(share: number | undefined, shell: Shell): Promise<number | null> {
+    await this.#act('limit the CPU of', (container) => container.update(cpuQuota(share ?? Infinity)));
+    return cpuShare(shell);
   }
 
   /** Replaces the container with a new one, which has to be started afterwards. Its volumes survive. */
@@ -207,10 +216,14 @@ export class Machine {
     await this.off();
     await this.files.exclusively(async () => {
       this.watch.expect('unwatched');
-      await this.#act('remove', (container) => container.remove({ force: true }));
+      await this.remove();
       this.#isReadOnly = readOnly;
       await this.create();
     });
+  }
+
+  protected async remove(): Promise<void> {
+    await this.#act('remove', (container) => container.remove({ force: true }));
   }
 
   async #state() {

@@ -11,10 +11,8 @@ const fillTimeoutMs = 60_000;
 /** Blocks become free again when the store deletes a file, or the file system releases a reservation. */
 const maxFillAttempts = 10;
 
-/** Prints the free bytes, and whether a block can be written. BusyBox's `head` would ignore the error. */
-const inspect = (
-  mount: string,
-) => `df -P -k ${mount} | { read -r head; read -r device total used free rest; echo "$((free * 1024))"; }
+/** Prints the free bytes, and whether a block can be written. BusyBox's `head` would ignore the error, and `df` would not find the mount from a sidecar. */
+const inspect = (mount: string) => `echo "$(($(stat -f -c '%a * %S' ${mount})))"
 if dd if=/dev/zero of=${mount}/.look bs=4096 count=1 2>/dev/null; then echo writable; else echo refused; fi
 rm -f ${mount}/.look`;
 

@@ -46,6 +46,7 @@ export interface NodeContainer {
   /** Overrides the image's, member by member. */
   readonly healthTiming?: HealthTiming;
   readonly ulimits?: readonly Ulimit[];
+  readonly restrictions?: Restrictions;
   /** Default: the node's name. */
   readonly hostname?: string;
   /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
@@ -61,6 +62,26 @@ export interface NodeContainer {
   readonly needsIpv6?: true;
   /** Outer mounts come before those inside them. */
   readonly mounts?: readonly Mount[];
+}
+
+/** A container's rights and resources, where they are not Docker's defaults. */
+export interface Restrictions {
+  /** Those of Docker's default capabilities that it lacks, such as `NET_RAW`. */
+  readonly droppedCapabilities?: readonly string[];
+  /** As for `docker run --security-opt`, with `=` as the separator. The path of a seccomp profile is absolute. */
+  readonly securityOptions?: readonly string[];
+  readonly hasReadOnlyRoot?: true;
+  readonly memoryBytes?: number;
+  /** -1 means unlimited swap. */
+  readonly memoryAndSwapBytes?: number;
+  /** The size of /dev/shm. */
+  readonly sharedMemoryBytes?: number;
+  /** Processes and threads. */
+  readonly maxTasks?: number;
+  /** The CPU time that it may use, such as 0.5 for half of one CPU. */
+  readonly cpus?: number;
+  /** The CPUs on which it may run, such as `0-3`. */
+  readonly cpuSet?: string;
 }
 
 /** A resource limit, named as in `docker run --ulimit`. -1 means unlimited. */
@@ -80,6 +101,7 @@ export interface Mount {
   readonly kind: 'volume' | 'directory' | 'file' | 'tmpfs';
   /** The mount options of a `tmpfs`, such as `size=64m,mode=1777`. */
   readonly options?: string;
+  readonly isReadOnly?: true;
   /** A path on this machine, which is copied into the mount before the first start and is never written. */
   readonly copyOf?: string;
   /** Mounts with the same key are one directory or file, which several nodes share. */

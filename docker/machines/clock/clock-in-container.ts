@@ -11,6 +11,6 @@ export function whyNoClockBinary({ facts }: Pick<Engine, 'facts'>): string | und
 }
 
 /** The container does not have to be running. */
-export async function copyClockBinary(engine: Engine, container: string): Promise<void> {
-  await copyBinary(engine, container, faultlineClock, clockBinaryInContainer);
+export async function copyClockBinary(engine: Engine, container: string, directory = '/'): Promise<void> {
+  await copyBinary(engine, container, faultlineClock, clockBinaryInContainer, directory);
 }

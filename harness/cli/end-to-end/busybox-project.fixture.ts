@@ -11,6 +11,7 @@ import { workplace } from './compiled-tool.fixture.ts';
 import { patient } from './real-time.fixture.ts';
 
 const files = join(import.meta.dirname, 'testdata/busybox');
+const gapMs = 1_000;
 
 export type FaultCall = readonly [f: string, value?: unknown];
 
@@ -40,8 +41,8 @@ export async function busyboxProject(image: string) {
     faults: readonly string[],
     calls: readonly FaultCall[],
   ) => {
-    const timed = calls.map(([f, value]) => ({ atMs: 0, tookMs: 0, f, value }));
-    const recording = { format: 1, nodes, faults, seed: 1, lengthMs: 1, calls: timed };
+    const timed = calls.map(([f, value], i) => ({ atMs: i * gapMs, tookMs: 0, f, value }));
+    const recording = { format: 1, nodes, faults, seed: 1, lengthMs: calls.length * gapMs, calls: timed };
     await writeFile(join(place.path, 'faults.json'), JSON.stringify(recording));
     return run(
       `test actions ${flags} --seed 1 --rate 5 --warm-up 1s --faults faults.json ${patient.join(' ')}`,

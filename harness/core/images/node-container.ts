@@ -3,9 +3,9 @@
 import { posix } from 'node:path';
 import type { Mount, NodeContainer } from '../../api/containers.ts';
 import { defined } from '../defined.ts';
-import type { ImageConfig } from './image-config.ts';
+import { dataVolumeOf, type ImageConfig } from './image-config.ts';
 
-export type { Mount, NodeContainer, Ulimit } from '../../api/containers.ts';
+export type { Mount, NodeContainer, Restrictions, Ulimit } from '../../api/containers.ts';
 
 /** The image's configuration as the container changes it. Its `volumes` are the image's, and the node's unshared `volume` mounts. */
 export function containerConfig(image: ImageConfig, container: NodeContainer): ImageConfig {
@@ -27,6 +27,11 @@ export function containerConfig(image: ImageConfig, container: NodeContainer): I
 /** Whether the mount behaves exactly like a VOLUME of the image. */
 export function isPlainVolume({ kind, sharedAs }: Mount): boolean {
   return kind === 'volume' && sharedAs === undefined;
+}
+
+/** Whether the data directory is a Compose service's volume. It then keeps the owner and mode that Docker gives it. */
+export function hasServiceVolume(config: ImageConfig, container: NodeContainer | undefined): boolean {
+  return container?.isService === true && dataVolumeOf(config) !== undefined;
 }
 
 /** The images that a node can run, as its container changes them. Without `containers`, every node can run all of them. */

@@ -11,15 +11,20 @@ const defaultMiB = 8192;
 export const diskTimeoutMs = 60_000;
 
 /**
- * Returns a script that mounts a new disk at `directory`, writable by user 1000, and prints its
+ * Returns a script that mounts a new disk at `directory`, owned by the user and group `ownerId`, and prints its
  * device. `image` is the path for the backing file, which is unlinked immediately.
  */
-export function makeLossyDisk(image: string, directory: string, sizeMiB = defaultMiB): string {
+export function makeLossyDisk(
+  image: string,
+  directory: string,
+  sizeMiB = defaultMiB,
+  ownerId = 1000,
+): string {
   const [file, mount] = [quoted(image), quoted(directory)];
   return `set -e
 PATH="$PATH:/usr/sbin:/sbin"
 truncate -s ${sizeMiB}M ${file}
-mkfs.ext4 -q -F -m 0 -E root_owner=1000:1000,lazy_itable_init=1,lazy_journal_init=1 ${file}
+mkfs.ext4 -q -F -m 0 -E root_owner=${ownerId}:${ownerId},lazy_itable_init=1,lazy_journal_init=1 ${file}
 mount -o loop,noinit_itable ${file} ${mount} || { rm ${file}; exit 1; }
 rm ${file}
 rmdir ${mount}/lost+found

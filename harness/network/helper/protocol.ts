@@ -41,7 +41,7 @@ interface From {
 }
 
 /** The path of `faultline-clock` in containers whose clock is skewed, and in their helpers. */
-export const clockBinaryInContainer = '/faultline-clock';
+export const clockBinaryInContainer = '/.faultline/faultline-clock';
 
 export const noRules: Rules = { inbound: [], outbound: [], clientsCut: null, counted: [] };
 

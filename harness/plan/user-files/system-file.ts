@@ -12,6 +12,7 @@ import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { describeRefusals } from '../../../docker/compose/refusals.ts';
 import type { System as PublicSystem } from '../../api/system.ts';
 import { defined } from '../../core/defined.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { addSecrets } from '../../core/secrets/known-secrets.ts';
 import type { System } from '../../core/system.ts';
@@ -94,7 +95,9 @@ export async function systemFromFile(
   const system = buildSystem(adapter, { subject, directory, image, services: project.services });
   return {
     ...system,
-    definitionWarnings: isRunning ? [] : project.warnings,
+    definitionWarnings: isRunning
+      ? []
+      : [...project.warnings, ...(traitsOf(environment).isDeterministic ? project.simulatorWarnings : [])],
     compose: {
       files: files.map((each) => resolve(directory, each)),
       project,

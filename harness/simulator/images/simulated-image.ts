@@ -4,13 +4,14 @@ import { chmodSync, lchownSync, lstatSync, readdirSync, readFileSync, writeFileS
 import { join } from 'node:path';
 import type { Command, NodeImage } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { capabilityMask } from '../../core/images/capabilities.ts';
 import {
   type ImageConfig,
   imageCommand,
   locateExecutable,
   type UnpackedImage,
 } from '../../core/images/image-config.ts';
-import type { NodeContainer } from '../../core/images/node-container.ts';
+import { hasServiceVolume, type NodeContainer } from '../../core/images/node-container.ts';
 import { resolveInRoot } from '../../core/images/resolve-in-root.ts';
 import { sendCommand } from '../commands.ts';
 import { type ImageUser, resolveUser } from './image-user.ts';
@@ -20,6 +21,8 @@ import { statOf, WritableLayer } from './writable-layer.ts';
 
 /** The launcher applies these limits, and removes the variable. */
 const limitsVariable = 'SIM_LIMITS';
+/** The launcher drops the capabilities in this bit mask, and removes the variable. */
+const droppedVariable = 'SIM_DROPPED_CAPABILITIES';
 
 interface ImageNode {
   readonly name: string;
@@ -94,7 +97,9 @@ export class SimulatedImage implements NodeImage {
 
   /** Mounts the container's file systems. That empties /dev/shm, and keeps all other files. */
   reboot(): void {
-    if (this.#container !== undefined) sendCommand('image', this.#image.root, this.#container.layer);
+    if (this.#container === undefined) return;
+    const access = this.#node.container?.restrictions?.hasReadOnlyRoot ? 'ro' : 'rw';
+    sendCommand('image', this.#image.root, this.#container.layer, access);
   }
 
   emptyTmpfs(): void {
@@ -140,6 +145,7 @@ export class SimulatedImage implements NodeImage {
       directory,
     ];
     const limits = this.#node.container?.ulimits?.map(({ name, soft, hard }) => `${name} ${soft} ${hard}`);
+    const dropped = this.#node.container?.restrictions?.droppedCapabilities;
     return {
       argv: [...enter, ...argv],
       env: {
@@ -148,6 +154,7 @@ export class SimulatedImage implements NodeImage {
         ...this.#image.config.env,
         ...env,
         ...(limits && { [limitsVariable]: limits.join(' ') }),
+        ...(dropped && { [droppedVariable]: String(capabilityMask(dropped)) }),
       },
     };
   }
@@ -178,7 +185,9 @@ export class SimulatedImage implements NodeImage {
     const upper = new WritableLayer(this.#image.root, layer);
     // An entrypoint that runs as root may switch to any user.
     chmodSync(directory, 0o777);
-    if (readdirSync(dataDirectory).length === 0) chmodSync(dataDirectory, user.uid === 0 ? 0o777 : 0o755);
+    const handsOverData = !hasServiceVolume(this.#image.config, container);
+    if (readdirSync(dataDirectory).length === 0)
+      chmodSync(dataDirectory, handsOverData && user.uid === 0 ? 0o777 : 0o755);
     const samePaths = this.#samePaths;
     for (const path of ['/proc', '/sys', '/dev', ...samePaths]) upper.addDirectory(path);
     // The simulator answers reads of these files, but they have to exist.
@@ -196,11 +205,14 @@ export class SimulatedImage implements NodeImage {
       },
       samePaths,
     );
-    const binds = [...volumes, ...samePaths.map((path) => ({ source: path, target: path }))];
-    writeFileSync(join(layer, 'binds'), binds.map(({ source, target }) => `${source}\0${target}\0`).join(''));
+    const binds: readonly Bind[] = [...volumes, ...samePaths.map((path) => ({ source: path, target: path }))];
+    writeFileSync(
+      join(layer, 'binds'),
+      binds.map(({ source, target, flags = [] }) => `${source}\0${target}\0${flags.join(',')}\0`).join(''),
+    );
     this.#container = { layer, user, volumes };
     this.reboot();
-    this.handOverData();
+    if (handsOverData) this.handOverData();
     return this.#container;
   }
 

@@ -25,6 +25,7 @@ export interface Bind {
   readonly source: string;
   readonly target: string;
   readonly isTmpfs?: boolean;
+  readonly flags?: readonly ('ro' | 'noexec')[];
 }
 
 interface Directories {
@@ -64,11 +65,22 @@ export function prepareVolumes(
   for (const [target, mount] of [...byTarget].toSorted(([a], [b]) => a.length - b.length)) {
     const source = sourceOf(mount, mount.target === dataVolumeOf(config), directories);
     fill(source, mount, join(root, target));
-    binds.push({ source, target: create(target, mount.kind === 'file'), isTmpfs: mount.kind === 'tmpfs' });
+    binds.push({
+      source,
+      target: create(target, mount.kind === 'file'),
+      isTmpfs: mount.kind === 'tmpfs',
+      flags: flagsOf(mount),
+    });
   }
   for (const path of otherMountPoints) create(path, false);
   create(inImage(config.workingDirectory), false);
   return binds;
+}
+
+/** As in Docker, a tmpfs is `noexec` unless its options say `exec`. */
+function flagsOf({ kind, options = '', isReadOnly }: Mount): NonNullable<Bind['flags']> {
+  const isNoExec = kind === 'tmpfs' && !options.split(',').includes('exec');
+  return [...(isReadOnly ? (['ro'] as const) : []), ...(isNoExec ? (['noexec'] as const) : [])];
 }
 
 /** Removes the node's own mounts, except for its data directory. */

@@ -35,10 +35,10 @@ static int spawn(Command *command) {
   return DONE;
 }
 
-/** `image IMAGE LAYER`; see `createImageMounts`. */
+/** `image IMAGE LAYER ro|rw`; see `createImageMounts`. */
 static int mountImage(Command *command) {
-  if (command->count != 2) return INVALID;
-  createImageMounts(command->words[0], command->words[1]);
+  if (command->count != 3) return INVALID;
+  createImageMounts(command->words[0], command->words[1], strcmp(command->words[2], "ro") == 0);
   return DONE;
 }
 

@@ -41,11 +41,12 @@ static const uint32_t granted = 1u << CAP_CHOWN | 1u << CAP_DAC_OVERRIDE | 1u <<
                                 1u << CAP_MKNOD | 1u << CAP_AUDIT_WRITE | 1u << CAP_SETFCAP;
 
 /** After `exec`, root has the bounding set. Other users have only ambient capabilities, which must be inheritable. */
-static void dropCapabilities(void) {
+static void dropCapabilities(const char *droppedMask) {
+  const uint32_t kept = granted & ~(uint32_t)(droppedMask == NULL ? 0 : strtoul(droppedMask, NULL, 10));
   struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
   struct __user_cap_data_struct sets[2];
   for (int capability = 0; geteuid() == 0 && prctl(PR_CAPBSET_READ, capability, 0, 0, 0) >= 0; capability++) {
-    if (capability < 32 && (granted >> capability & 1) != 0) continue;
+    if (capability < 32 && (kept >> capability & 1) != 0) continue;
     if (prctl(PR_CAPBSET_DROP, capability, 0, 0, 0) != 0) failToStart("drop capabilities");
   }
   if (syscall(SYS_capget, &header, sets) != 0) failToStart("drop capabilities");
@@ -92,12 +93,13 @@ _Noreturn void enterImage(int count, char **arguments) {
   if (mounts < 0 || setns(mounts, CLONE_NEWNS) != 0) failToStart("enter the image");
   if (chdir(arguments[DIRECTORY]) != 0) failToStart(arguments[DIRECTORY]);
   setLimits(getenv("SIM_LIMITS"));
-  dropCapabilities();
+  dropCapabilities(getenv("SIM_DROPPED_CAPABILITIES"));
   // The user namespace of an unprivileged simulator has only one user.
   if (geteuid() == 0) switchUser(arguments[USER], arguments[GROUPS]);
   unsetenv("SIM_MACHINE");
   unsetenv("SIM_TOOL");
   unsetenv("SIM_LIMITS");
+  unsetenv("SIM_DROPPED_CAPABILITIES");
   execvp(arguments[COMMAND], arguments + COMMAND);
   failToStart(arguments[COMMAND]);
 }

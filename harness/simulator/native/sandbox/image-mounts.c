@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -20,6 +21,7 @@ enum { MAX_BINDS_SIZE = 1 << 16, MAX_LAYER_PATH = 512 };
 
 typedef struct {
   const char *source, *target;
+  unsigned long flags;
 } Bind;
 
 struct Container {
@@ -27,11 +29,16 @@ struct Container {
   char hidden[MAX_LAYER_PATH];
   Bind *binds;
   int bindCount;
+  bool hasReadOnlyRoot;
   struct stat mounts;
   struct Container *next;
 };
 
 static Container *containers;
+
+static unsigned long mountFlags(const char *names) {
+  return (strstr(names, "ro") != NULL ? MS_RDONLY : 0) | (strstr(names, "noexec") != NULL ? MS_NOEXEC : 0);
+}
 
 static void readBinds(Container *container, const char *layer) {
   char path[PATH_MAX], *next = allocate(MAX_BINDS_SIZE);
@@ -39,10 +46,10 @@ static void readBinds(Container *container, const char *layer) {
   const int size = readFile(path, next, MAX_BINDS_SIZE);
   if (size < 0 || size == MAX_BINDS_SIZE - 1) fail("cannot read the list of mounts %s", path);
   for (const char *end = next + size; next < end;) {
-    char *target = next + strlen(next) + 1;
+    char *target = next + strlen(next) + 1, *flags = target + strlen(target) + 1;
     container->binds = grow(container->binds, container->bindCount, sizeof(Bind));
-    container->binds[container->bindCount++] = (Bind){next, target};
-    next = target + strlen(target) + 1;
+    container->binds[container->bindCount++] = (Bind){next, target, mountFlags(flags)};
+    next = flags + strlen(flags) + 1;
   }
 }
 
@@ -73,19 +80,31 @@ static Container *ensureContainer(const char *image, const char *layer) {
   return containers = container;
 }
 
+/** Affects only this namespace, so the simulator can still write there. A user namespace may not clear the flags that a mount has. */
+static void addMountFlags(const char *path, unsigned long flags) {
+  struct statvfs mounted;
+  if (statvfs(path, &mounted) != 0) failCall(path);
+  const unsigned long kept = mounted.f_flag & (MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC);
+  if (mount(NULL, path, NULL, MS_REMOUNT | MS_BIND | kept | flags, NULL) != 0) failCall(path);
+}
+
 static void enterContainer(const void *argument) {
   const Container *container = argument;
   if (chdir(container->root) != 0) failCall("enter the image");
   mountKernelDirectories();
-  for (const Bind *bind = container->binds; bind < container->binds + container->bindCount; bind++)
+  for (const Bind *bind = container->binds; bind < container->binds + container->bindCount; bind++) {
     if (mount(bind->source, bind->target + 1, NULL, MS_BIND, NULL) != 0) failCall(bind->target);
+    if (bind->flags != 0) addMountFlags(bind->target + 1, bind->flags);
+  }
   if (syscall(SYS_pivot_root, ".", ".") != 0 || umount2(".", MNT_DETACH) != 0) failCall("make the image the root");
+  if (container->hasReadOnlyRoot) addMountFlags("/", MS_RDONLY);
 }
 
-void createImageMounts(const char *image, const char *layer) {
+void createImageMounts(const char *image, const char *layer, bool hasReadOnlyRoot) {
   char target[64], link[PATH_MAX];
   if (!hasOwnMounts()) fail("simulating an image needs mount namespaces");
   Container *container = ensureContainer(image, layer);
+  container->hasReadOnlyRoot = hasReadOnlyRoot;
   const int mounts = openMountsWith(enterContainer, container);
   if (fstat(mounts, &container->mounts) != 0) failCall("fstat");
   snprintf(target, sizeof target, "/proc/%d/fd/%d", getpid(), mounts);
@@ -118,7 +137,7 @@ const Container *containerOfMounts(int descriptor) {
 }
 
 bool leaveContainer(const Container *container, char *path, size_t size) {
-  Bind innermost = {container->root, ""};
+  Bind innermost = {container->root, "", 0};
   if (path[0] != '/' || isKernelPath(path)) return false;
   for (int i = 0; i < container->bindCount; i++)
     if (isWithin(path, container->binds[i].target)) innermost = container->binds[i];

@@ -12,9 +12,10 @@ typedef struct Container Container;
  * reboot does. `image` is the unpacked image, which is never modified. `layer` contains:
  *
  * - the directories `upper`, `work` and `root`, where `upper` has the mount points;
- * - the file `binds`, with a source and a target for each bind mount, outer ones first. Each path ends with a NUL.
+ * - the file `binds`, with a source, a target and flags such as `ro,noexec` for each bind mount, outer ones first. Each ends
+ *   with a NUL.
  */
-void createImageMounts(const char *image, const char *layer);
+void createImageMounts(const char *image, const char *layer, bool hasReadOnlyRoot);
 /** Unmounts all containers, and removes their layers and shared volumes from the simulation's root. Their processes must have exited. */
 void removeContainers(const char *root);
 /** NULL unless the descriptor refers to such a namespace. */

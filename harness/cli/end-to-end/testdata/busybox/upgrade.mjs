@@ -1,7 +1,9 @@
+import { actions } from './calls.mjs';
+
 export default {
   name: 'upgraded',
   compose: './upgrade.yaml',
   clients: 'store:8080',
   versions: ['1', '2'],
-  actions: { ping: ({ url }) => fetch(`${url}/`).then((reply) => reply.text()) },
+  actions,
 };

@@ -1,0 +1,1 @@
+export const actions = { ping: ({ url }) => fetch(`${url}/`).then((reply) => reply.text()) };
