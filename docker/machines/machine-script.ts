@@ -7,25 +7,30 @@
 //
 // A shell's background jobs ignore SIGINT and SIGQUIT, and a script cannot trap a signal that it inherits as ignored. The node's
 // process therefore runs in the foreground of a second loop.
+//
+// A shell exits if it cannot fork, as when the store has used up its container's PIDs. `command eval` and the trap make that the
+// status 126 of one command.
 
 export const machineScript = `
 say() { printf '%s\\n' "$1"; }
 decoded() { printf %s "$1" | base64 -d; }
+run_command() {
+  trap 'say "done $id \${status:-126}" >&3' EXIT
+  status=$({
+    { sh -c "$(decoded "$body")" </dev/null 2>&1 3>&- 4>&-; echo "$?" >&4; } | base64 -w 2000 | {
+      while read -r chunk; do say "out $id $chunk"; done
+      [ -z "$chunk" ] || say "out $id $chunk"
+    } >&3
+  } 4>&1)
+  exit
+}
 kept=
 exec 3>&1
 begin='echo "$$"; printf "out %s %s\\ndone %s 0\\n" "$1" "$$" "$1" >&3; exec 3>&- >&4 2>&4 4>&-; eval "$2"'
 {
   while IFS=' ' read -r id kind body; do
     case $kind in
-    run) (
-      status=$({
-        { sh -c "$(decoded "$body")" </dev/null 2>&1 3>&- 4>&-; echo "$?" >&4; } | base64 -w 2000 | {
-          while read -r chunk; do say "out $id $chunk"; done
-          [ -z "$chunk" ] || say "out $id $chunk"
-        } >&3
-      } 4>&1)
-      say "done $id $status"
-    ) >&3 & ;;
+    run) command eval 'run_command >&3 &' 2>/dev/null || say "done $id 126" >&3 ;;
     start) say "$id $body" ;;
     keep) kept=yes ;;
     esac
