@@ -3,7 +3,7 @@
 #
 #   docker/faultline-image.sh [TAG]          TAG defaults to faultline
 #
-# FAULTLINE_BASE_IMAGE: a Debian-like base image with Node.js 20.19 or newer, for use when no registry is reachable.
+# FAULTLINE_BASE_IMAGE: a Debian-like base image with a supported Node.js, for use when no registry is reachable.
 set -euo pipefail
 
 if [[ "${1:-}" == -* || $# -gt 1 ]]; then
