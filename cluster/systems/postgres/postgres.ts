@@ -70,7 +70,9 @@ export function postgres({
         // Standbys join at the same time, and the checkpoint of one would remove the log that another is about to copy.
         majorVersion < 13 ? 'wal_keep_segments=64' : 'wal_keep_size=1GB',
       ];
-      return withPrograms('postgres', '-D', `${data}/db`, ...settings.flatMap((setting) => ['-c', setting]));
+      const server = ['postgres', '-D', `${data}/db`, ...settings.flatMap((setting) => ['-c', setting])];
+      // After a power loss, another process may have the PID in the lock file, and the server would refuse to start.
+      return withPrograms('sh', '-c', 'rm -f "$0"; exec "$@"', `${data}/db/postmaster.pid`, ...server);
     },
     async prepare({ host, port }, signal) {
       const socket = await open(host, port, signal);
