@@ -66,7 +66,7 @@ function entriesOf({ name, image, versions = [] }: Fields): readonly string[] {
   if (index < 0) return [...versions, image];
   if (index === names.length - 1) return versions.with(index, image);
   throw new UsageError(
-    `${name}: the image is ${image}, but versions lists ${names.at(-1)} as the newest; give the image that tag or none, or end versions with ${versionName(image)}`,
+    `${name}: the image is ${image}, but versions lists ${names.at(-1)} as the newest; give the image that tag, or end versions with ${versionName(image)}`,
   );
 }
 

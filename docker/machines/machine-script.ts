@@ -9,12 +9,13 @@
 // process therefore runs in the foreground of a second loop.
 //
 // A shell exits if it cannot fork, as when the store has used up its container's PIDs. `command eval` and the trap make that the
-// status 126 of one command.
+// status 126 of one command. A command's subshell inherits that `eval`, and must not go on as a second copy of the loop.
 
 export const machineScript = `
 say() { printf '%s\\n' "$1"; }
 decoded() { printf %s "$1" | base64 -d; }
 run_command() {
+  is_command=yes
   trap 'say "done $id \${status:-126}" >&3' EXIT
   status=$({
     { sh -c "$(decoded "$body")" </dev/null 2>&1 3>&- 4>&-; echo "$?" >&4; } | base64 -w 2000 | {
@@ -24,13 +25,13 @@ run_command() {
   } 4>&1)
   exit
 }
-kept=
+kept= is_command=
 exec 3>&1
 begin='echo "$$"; printf "out %s %s\\ndone %s 0\\n" "$1" "$$" "$1" >&3; exec 3>&- >&4 2>&4 4>&-; eval "$2"'
 {
   while IFS=' ' read -r id kind body; do
     case $kind in
-    run) command eval 'run_command >&3 &' 2>/dev/null || say "done $id 126" >&3 ;;
+    run) command eval 'run_command >&3 &' 2>/dev/null || { [ -z "$is_command" ] || exit; say "done $id 126" >&3; } ;;
     start) say "$id $body" ;;
     keep) kept=yes ;;
     esac

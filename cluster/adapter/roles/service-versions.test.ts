@@ -48,6 +48,15 @@ it('accepts whole image names, and replaces the newest version with --image', ()
   });
 });
 
+it('ends with the image that the project runs, also if that has no tag', () => {
+  expect(imagesOf({ versions }, { app: { image: 'shop' } })).toEqual({
+    app: 'shop:1.4 shop:1.5 shop:latest',
+  });
+  expect(imagesOf({ versions: ['1.4'] }, { app: { image: 'shop', build } })).toEqual({
+    app: 'shop:1.4 app-build',
+  });
+});
+
 it('builds only the newest version', () => {
   const { software } = systemOf({ versions }, { app: { ...app, build }, worker: app });
   expect(software?.images).toEqual(['shop:1.4', 'app-build']);

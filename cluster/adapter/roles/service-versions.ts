@@ -1,11 +1,12 @@
 // The versions of a Compose project's roles, which are tags of their services' image.
 
 import { UsageError } from '../../../harness/core/errors.ts';
+import { parseImageReference } from '../../../harness/core/images/image-name.ts';
 import type { NodeLayout } from './layout.ts';
 import type { StoreWithRoles } from './role-fields.ts';
 
 export interface ServiceVersions {
-  /** The image that the Compose file names. */
+  /** The image that the Compose file names, with its tag. */
   readonly image: string;
   readonly versions: readonly string[];
   /** The image of the newest version, if it is built or `--image` replaces it. */
@@ -35,7 +36,7 @@ export function serviceVersions(
       `has versions, but the services of the role ${role} run different images (${differing.join(', ')}); give them the same image, or separate roles`,
     );
   const [image = ''] = named;
-  return { image, versions, replacement: running.find((each) => each !== image) };
+  return { image: withTag(image), versions, replacement: running.find((each) => each !== image) };
 }
 
 /** The adapter's own versions are those of the image that serves clients, and not those of its database. */
@@ -51,6 +52,12 @@ function inheritedVersions(
       `has versions, but its clients connect to several images (${serving.join(', ')}); move versions into the role to upgrade, or give those services the same image`,
     );
   return nodes.some((node) => serving.includes(imageNameOf(node))) ? versions : undefined;
+}
+
+/** Without its tag, the image that the project runs would not be among the versions. */
+function withTag(image: string): string {
+  const { tag, digest } = parseImageReference(image) ?? { tag: '' };
+  return (tag ?? digest) === undefined ? `${image}:latest` : image;
 }
 
 function imageNameOf(node: NodeLayout): string {
