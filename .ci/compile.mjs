@@ -2,7 +2,6 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
-import esbuild from 'esbuild';
 import { transformSync } from 'rolldown/utils';
 import { inputFiles, sourceDirectories } from './build-inputs.mjs';
 import { dist, relativeImports, root, writeFile } from './project.mjs';
@@ -66,16 +65,7 @@ function compile(source) {
     typescript: { onlyRemoveTypeImports: true, rewriteImportExtensions: 'rewrite' },
   });
   if (errors.length > 0) throw new AggregateError(errors, errors.map(({ message }) => message).join('\n'));
-  return /\busing \w+ =/.test(code) ? withoutUsing(code, map) : { code, map };
-}
-
-/** Node.js 20 lacks `using`. Unlike Rolldown, esbuild inlines its helpers, so the module needs no package. */
-function withoutUsing(code, map) {
-  const target = 'node20.19';
-  if (!map) return { code: esbuild.transformSync(code, { target }).code };
-  const url = `data:application/json;base64,${Buffer.from(JSON.stringify(map)).toString('base64')}`;
-  const lowered = esbuild.transformSync(`${code}\n//# sourceMappingURL=${url}`, { target, sourcemap: true });
-  return { code: lowered.code, map: JSON.parse(lowered.map) };
+  return { code, map };
 }
 
 /** A source map with only what locates a frame. `files` are relative to the root. */

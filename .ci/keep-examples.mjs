@@ -38,7 +38,6 @@ await esbuild.build({
   bundle: true,
   format: 'esm',
   platform: 'node',
-  target: 'node20.19',
   packages: 'external',
   plugins: [compiledModules, ownLocations],
 });

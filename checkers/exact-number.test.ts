@@ -14,8 +14,8 @@ it.each([
   expect(exactText(text)).toBe(text);
 });
 
-it('every double is preserved in the notation of JavaScript', () => {
-  fc.assert(
+it('every double is preserved in the notation of JavaScript', async () => {
+  await fc.assert(
     fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
       expect(isKeptByDouble(String(value))).toBe(true);
       expect(Number(exactText(String(value)))).toBe(value + 0);
@@ -23,9 +23,9 @@ it('every double is preserved in the notation of JavaScript', () => {
   );
 });
 
-it('of two numbers with the same double at most one is preserved', () => {
+it('of two numbers with the same double at most one is preserved', async () => {
   const digits = fc.integer({ min: 1, max: 10 ** 9 }).map((part) => `1797787498.1234${part}`);
-  fc.assert(
+  await fc.assert(
     fc.property(digits, digits, (a, b) => {
       const isMerged = Number(a) === Number(b) && exactText(a) !== exactText(b);
       expect(isMerged && isKeptByDouble(a) && isKeptByDouble(b)).toBe(false);

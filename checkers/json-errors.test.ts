@@ -42,8 +42,8 @@ const pieces = fc.constantFrom(
 );
 
 describe('findJsonError', () => {
-  it('accepts the same texts as JSON.parse, except for lossy ones', () => {
-    fc.assert(
+  it('accepts the same texts as JSON.parse, except for lossy ones', async () => {
+    await fc.assert(
       fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
         const syntaxError = findJsonError(parts.join(''), 100);
         // These texts are valid JSON, but are rejected because JSON.parse would change them.
@@ -54,8 +54,8 @@ describe('findJsonError', () => {
     );
   });
 
-  it('accepts the output of JSON.stringify', () => {
-    fc.assert(
+  it('accepts the output of JSON.stringify', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 6 }), fc.constantFrom(0, 2), (value, indent) => {
         expect(findJsonError(JSON.stringify(value, undefined, indent), 100)).toBeUndefined();
       }),
@@ -117,9 +117,9 @@ describe('findJsonError', () => {
     expect(findJsonError(text, 9)).toBeUndefined();
   });
 
-  it('accepts every number in the notation of JSON.stringify', () => {
+  it('accepts every number in the notation of JSON.stringify', async () => {
     const numbers = fc.oneof(fc.double({ noNaN: true, noDefaultInfinity: true }), fc.maxSafeInteger());
-    fc.assert(
+    await fc.assert(
       fc.property(numbers, (value) => {
         expect(findJsonError(JSON.stringify(value), 9)).toBeUndefined();
       }),

@@ -37,8 +37,8 @@ describe('canonicalJson', () => {
     expect(canonicalJson(nested(maxNesting))).toHaveLength(2 * maxNesting + 1);
   });
 
-  it('reads back as the same value', () => {
-    fc.assert(
+  it('reads back as the same value', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(sameValue(JSON.parse(canonicalJson(value as Json)) as Json, value as Json)).toBe(true);
       }),

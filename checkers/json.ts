@@ -1,12 +1,7 @@
 // JSON values and their canonical text, which is used to compare and intern values.
 
 export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [member: string]: Json | undefined };
+  null | boolean | number | string | readonly Json[] | { readonly [member: string]: Json | undefined };
 
 /**
  * The maximum nesting of arrays and objects. Functions that walk a value are recursive, so input must not determine the depth.

@@ -24,11 +24,7 @@ import type { Level } from './transactions/levels.ts';
 
 export type CheckerSpec = BuiltInChecker | CustomChecker;
 export type BuiltInChecker =
-  | LinearizableChecker
-  | ObjectChecker
-  | TransactionChecker
-  | ConsistencyChecker
-  | ActionsChecker;
+  LinearizableChecker | ObjectChecker | TransactionChecker | ConsistencyChecker | ActionsChecker;
 
 /** A checker that needs nothing but a history. */
 export type HistoryChecker = Exclude<BuiltInChecker, ActionsChecker>;
@@ -86,15 +82,7 @@ const analyses: Readonly<Record<Exclude<ObjectCheckerName, 'kv'>, ObjectAnalysis
 };
 
 export type ObjectCheckerName =
-  | 'set'
-  | 'queue'
-  | 'counter'
-  | 'ids'
-  | 'bank'
-  | 'log'
-  | 'fencing'
-  | 'echo'
-  | 'kv';
+  'set' | 'queue' | 'counter' | 'ids' | 'bank' | 'log' | 'fencing' | 'echo' | 'kv';
 export const objectCheckers = [...Object.keys(analyses), 'kv'] as readonly ObjectCheckerName[];
 
 /** The kinds of findings that can be allowed, worst first. */

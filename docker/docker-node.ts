@@ -71,7 +71,6 @@ export class DockerNode implements Node {
   readonly disk: NonNullable<Node['disk']>;
   readonly logFiles: readonly string[];
   readonly host?: string;
-  readonly hasPortProxy = true;
   readonly watch: ContainerWatch;
   argv: readonly string[] = [];
   readonly #parts: DockerNodeParts;

@@ -1,7 +1,7 @@
 # The Faultline image, for machines without Node.js or without Linux. Build it with docker/faultline-image.sh.
 #
 # BASE is any image with a supported Node.js. It must be like Debian if the checkout has no binaries for its architecture.
-ARG BASE=node:24-trixie-slim
+ARG BASE=node:26-trixie-slim
 
 # Compiles the simulator, the clock tracer and the packet capture if they are missing, as in a checkout on a Mac.
 FROM ${BASE} AS build

@@ -56,10 +56,7 @@ export class ProcessMonitor {
   async start(shell: MachineShell, script: string): Promise<void> {
     const earlierOutOfMemoryKills = await outOfMemoryKills(shell);
     this.#logTail = '';
-    let resolveExited = () => {};
-    const exited = new Promise<void>((resolve) => {
-      resolveExited = resolve;
-    });
+    const { promise: exited, resolve: resolveExited } = Promise.withResolvers<void>();
     const pid = await shell.start(script);
     this.#process = { pid, isExitExpected: false, exited, shell, earlierOutOfMemoryKills, resolveExited };
   }

@@ -73,9 +73,7 @@ export function localEnvironment(options?: LocalOptions): EnvironmentProvider {
 /** Without the members of `Other`, which a plain union would let through. */
 type Only<Config, Other> = Config & { readonly [Name in Exclude<keyof Other, keyof Config>]?: never };
 type EitherConfig =
-  | Only<TestConfig, GateConfig>
-  | Only<AdapterConfig, GateConfig>
-  | Only<ConfigFile, TestConfig>;
+  Only<TestConfig, GateConfig> | Only<AdapterConfig, GateConfig> | Only<ConfigFile, TestConfig>;
 
 /**
  * Validates a configuration for `run`, or for `faultline gate` if it has `tests`, `fuzz` or `expectedViolations`, and returns it unchanged. Throws UsageError if

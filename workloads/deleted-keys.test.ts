@@ -3,7 +3,6 @@ import type { Op, Outcome } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
 import { isDeletableKey } from '../checkers/objects/register/deleted-keys.ts';
 import { isWriteOnceKey } from '../checkers/objects/register/write-once-keys.ts';
-import { groupBy } from '../harness/core/group-by.ts';
 import { pipe, wrapper } from '../harness/generator/generator.ts';
 import { informed, limit } from '../harness/generator/order.ts';
 import { simulate } from '../harness/generator/simulate.ts';
@@ -61,7 +60,9 @@ const keysOf = (ops: readonly Op[]) => ops.map(({ key }) => key);
 /** The distinct sequences of changes that keys have had, without those that failed. */
 function livesOf(ops: readonly Op[]): ReadonlySet<string> {
   const changes = ops.filter(({ f, key, type }) => isDeletableKey(key) && f !== 'read' && type !== 'fail');
-  return new Set([...groupBy(changes, ({ key }) => key).values()].map((own) => own.map(({ f }) => f).join()));
+  return new Set(
+    [...Map.groupBy(changes, ({ key }) => key).values()].map((own) => own.map(({ f }) => f).join()),
+  );
 }
 
 describe('deleted keys', () => {

@@ -4,7 +4,6 @@
 import type { Call, Op } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
 import { elementsRead } from '../checkers/objects/set/elements-read.ts';
-import { groupBy } from '../harness/core/group-by.ts';
 import { type OpGenerator, pipe, type Wrapper } from '../harness/generator/generator.ts';
 import { concurrentKeys } from '../harness/generator/keys.ts';
 import { limit, phases } from '../harness/generator/order.ts';
@@ -69,8 +68,8 @@ export function setWorkload(size: WorkloadSize): WorkloadParts {
 
 /** The sets whose last read, on any one node, lacks an element that was acknowledged or read. */
 function incompleteKeys(reads: readonly Op[], adds: readonly Op[]): readonly string[] {
-  const addsByKey = groupBy(adds, ({ key }) => key);
-  const readsByKey = groupBy(
+  const addsByKey = Map.groupBy(adds, ({ key }) => key);
+  const readsByKey = Map.groupBy(
     reads.filter(({ type }) => type === 'ok'),
     ({ key = '' }) => key,
   );

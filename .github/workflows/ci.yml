@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: "24"
+          node-version: "26"
       - run: .ci/run install lint format
 
   quick:
@@ -43,7 +43,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: "24"
+          node-version: "26"
       # With CI set, a test fails if its tool is missing.
       - id: tests
         run: npm ci && env -u CI npm test
@@ -55,28 +55,20 @@ jobs:
 
   # These stages need the packages of Debian 12, so the runner only hosts their container.
   stages:
-    name: ${{ matrix.stages }} on Node.js ${{ matrix.node }}
+    name: ${{ matrix.stages }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        node: ["20.19", "22.12", "24", "26"]
-        stages: [fast pack, slow, e2e]
-        # The stages that `.ci/run --all` adds.
-        include:
-          - node: "20.19"
-            stages: release
-          - node: "20.19"
-            stages: sanitizers newer-node newer-docker mutants
+        # The last two are those that `.ci/run --all` adds.
+        stages: [fast pack, slow, e2e, release, sanitizers newer-docker mutants]
     steps:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
       # Ubuntu's kernel restricts user namespaces in containers too.
       - run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/in-debian tools binaries ${{ matrix.stages }}
-        env:
-          CI_IMAGE: node:${{ matrix.node }}-bookworm
 
   # As in the workflow that `faultline init --ci github` writes: its runner and its sysctl step, without root.
   init:
@@ -87,7 +79,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci && npm pack --pack-destination "$RUNNER_TEMP"
       - run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
       - working-directory: ${{ runner.temp }}

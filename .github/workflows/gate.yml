@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: "24"
+          node-version: "26"
       - run: npm ci
       # This is `npm run gate`. With exec, it gets the signal of a canceled job, heals its faults and writes a report.
       - name: Run the gate

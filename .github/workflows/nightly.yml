@@ -29,7 +29,7 @@ jobs:
     timeout-minutes: 360
     # The benchmark tests the versions that Debian 12 ships, and the simulator needs ptrace and namespaces.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v7
@@ -45,7 +45,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v7
@@ -59,7 +59,7 @@ jobs:
     timeout-minutes: 360
     # The known differences are those of the suites that Debian 12 ships.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v7
@@ -75,7 +75,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: sudo apt-get update && sudo apt-get install -y musl-tools
       - run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci

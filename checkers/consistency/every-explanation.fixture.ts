@@ -128,7 +128,7 @@ export function keepsByDefinition(
     const seen = new Map(
       happened.filter(isReader).map((reader) => [reader, new Set(sources(reader, happened))]),
     );
-    for (let before = -1, size = 0; before !== size; ) {
+    for (let before = -1, size = 0; before !== size;) {
       before = size;
       for (const [reader, visible] of seen) {
         const add = (more: Iterable<SmallOperation>): void => {

@@ -34,7 +34,7 @@ function randomHistory(seed: number, kind: Kind): History {
   };
   const ops: NewOp[] = [];
   const open: NewOp[] = [];
-  for (let process = 0; process < 7; ) {
+  for (let process = 0; process < 7;) {
     if (open.length === 0 || random() < 0.4) {
       const key = random() < 0.85 ? 'a' : 'b';
       open.push({ ...newCall(), key, process: process++, type: 'invoke', time: 0 });

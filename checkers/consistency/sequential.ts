@@ -64,7 +64,7 @@ function placeReads(
   reads: RegisterReads,
 ): 'holds' | 'late' | 'no order' {
   let order = certain;
-  for (let max = Infinity; ; ) {
+  for (let max = Infinity; ;) {
     const misplaced = misplacedReads(order, table, reads);
     if (misplaced.length === 0) return 'holds';
     const batch = misplaced.slice(0, max);

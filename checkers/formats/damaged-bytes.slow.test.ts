@@ -51,14 +51,13 @@ type Format = (typeof writtenFormats)[number] | keyof typeof logs;
 const formats: readonly Format[] = [...writtenFormats, 'jepsen-log', 'key-value log', 'csv'];
 
 /** Undamaged files. */
-function corpus(format: Format): readonly Buffer[] {
+async function corpus(format: Format): Promise<readonly Buffer[]> {
   if (format === 'jepsen-log' || format === 'key-value log' || format === 'csv')
     return [Buffer.from(logs[format].join('\n'))];
-  return [true, false].flatMap((keyed) =>
-    fc
-      .sample(histories(keyed), { seed: firstSeed, numRuns: 60 })
-      .map((history) => Buffer.from([...writeHistory(history, format)].join(''))),
+  const samples = await Promise.all(
+    [true, false].map((keyed) => fc.sample(histories(keyed), { seed: firstSeed, numRuns: 60 })),
   );
+  return samples.flat().map((history) => Buffer.from([...writeHistory(history, format)].join('')));
 }
 
 /** Checks that the result follows the rules of a history. The check is independent of the tested code. */
@@ -91,7 +90,7 @@ describe.each(formats)('damaged files: as %s', (format) => {
   it(`each of ${files} files is read as a valid history or rejected with one line and its place`, {
     timeout: files * 100,
   }, async () => {
-    const whole = corpus(format);
+    const whole = await corpus(format);
     const seen = { refused: 0, taken: 0 };
     for (let seed = firstSeed; seed < firstSeed + files; seed++) {
       const random = randomNumbers(seed);

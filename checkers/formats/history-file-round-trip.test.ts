@@ -12,8 +12,8 @@ function written(history: History): string {
 
 it.each([true, false])(
   'a written history reads back equal, including unknown fields (every op has a key: %s)',
-  (keyed) => {
-    fc.assert(
+  async (keyed) => {
+    await fc.assert(
       fc.property(histories(keyed), (history) => {
         const back = parseHistory(written(history), 'h.jsonl', { nullIsValue: true });
         expect(back.truncated).toBeUndefined();

@@ -37,7 +37,7 @@ describe.each(writtenFormats)('a history written as %s', (format) => {
 
   it.each([true, false])('reads back equal without options (every op has a key: %s)', async (keyed) => {
     await fc.assert(
-      fc.asyncProperty(histories(keyed), async (history) => {
+      fc.property(histories(keyed), async (history) => {
         const back = await there(history, format);
         expect([...back]).toEqual([...history]);
       }),
@@ -46,8 +46,8 @@ describe.each(writtenFormats)('a history written as %s', (format) => {
   });
 });
 
-it('any JSON value survives as a key', () => {
-  fc.assert(
+it('any JSON value survives as a key', async () => {
+  await fc.assert(
     fc.property(json, (value) => {
       if (value !== null) expect(canonicalJson(keyOf(keyText(value)))).toBe(canonicalJson(value));
     }),
@@ -63,8 +63,8 @@ it.each(['1e999', '-0', '[1e999]', '['.repeat(5000) + ']'.repeat(5000), 'null'])
   },
 );
 
-it('any text stands for exactly one key', () => {
-  fc.assert(
+it('any text stands for exactly one key', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), json.map(canonicalJson)), (text) => keyText(keyOf(text)) === text),
     {
       numRuns: 1000,

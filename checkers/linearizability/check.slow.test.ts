@@ -397,7 +397,7 @@ describe('keys', () => {
   it('yields to the event loop between keys that take ten milliseconds each', async () => {
     const slow: Budget = {
       giveUp: () => {
-        for (const began = performance.now(); performance.now() - began < 12; );
+        for (const began = performance.now(); performance.now() - began < 12;);
         return undefined;
       },
     };

@@ -152,7 +152,7 @@ export async function checkInThisThread<State>(
 
   /** A yield costs more than checking a small key, so this checks several. */
   function checkSomeKeys(): boolean {
-    for (let ms = 0; ms < YIELD_INTERVAL_MS; ) {
+    for (let ms = 0; ms < YIELD_INTERVAL_MS;) {
       const shouldHandOff = queue.isNextHard || configurations > MAX_LOCAL_CONFIGURATIONS;
       // After a violation or without time left, starting a thread is not worth it.
       if (hasWorkers && shouldHandOff && !queue.hasViolation && budget.giveUp(0) !== 'time') return true;

@@ -62,15 +62,15 @@ function subhistoriesOf(history: History) {
   return partitioned.subhistories;
 }
 
-it('accepts every history of a correct register with deletes', () => {
+it('accepts every history of a correct register with deletes', async () => {
   const property = fc.property(steps, (script) => {
     for (const subhistory of subhistoriesOf(record(script.map((step) => ({ ...step, mutation: undefined })))))
       expect(decideKey(subhistory, limits).decision.validity).toBe('valid');
   });
-  fc.assert(property, { numRuns: 2_000 });
+  await fc.assert(property, { numRuns: 2_000 });
 });
 
-it('agrees with brute force on mutated histories and their prefixes, also during a run', () => {
+it('agrees with brute force on mutated histories and their prefixes, also during a run', async () => {
   const withOneDelete = { valid: 0, invalid: 0 };
   const property = fc.property(steps, (script) => {
     const history = record(script);
@@ -91,7 +91,7 @@ it('agrees with brute force on mutated histories and their prefixes, also during
         );
     }
   });
-  fc.assert(property, { numRuns: 10_000 });
+  await fc.assert(property, { numRuns: 10_000 });
   expect(Math.min(withOneDelete.valid, withOneDelete.invalid)).toBeGreaterThan(500);
 }, 300_000);
 

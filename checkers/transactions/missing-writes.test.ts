@@ -16,9 +16,9 @@ const mark = (value: string): NewOp[] => [
 ];
 
 /** A store that applies the writes that it `keeps`, one after the other. */
-it.each(['append', 'w'])('agrees with a store that drops some of its writes: %s', (f) => {
+it.each(['append', 'w'])('agrees with a store that drops some of its writes: %s', async (f) => {
   const write = fc.record({ key: fc.nat(2), keeps: fc.boolean(), isAcknowledged: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(write, { maxLength: 8 }), (writes) => {
       const kept = (key: number) => writes.flatMap((each, i) => (each.key === key && each.keeps ? i : []));
       const state = (key: number): Json => (f === 'w' ? (kept(key).at(-1) ?? null) : kept(key));

@@ -27,7 +27,7 @@ export function simulatedTransactions(
   const open = new Int32Array(clients).fill(-1);
   const process = Int32Array.from({ length: clients }, (_, client) => client);
   let processes = clients;
-  for (table.events = 0; table.size < transactions; ) {
+  for (table.events = 0; table.size < transactions;) {
     const event = table.events++;
     const client = Math.floor(random() * clients);
     if (open[client] === -1) {

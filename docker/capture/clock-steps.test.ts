@@ -58,8 +58,8 @@ function exchange(choose: (count: number) => number) {
   return { sent, events: [...events, ...recording.take()] };
 }
 
-it('reports every datagram after all that may have caused it, and never late', () => {
-  const property = fc.property(fc.infiniteStream(fc.noBias(fc.nat())), (numbers) => {
+it('reports every datagram after all that may have caused it, and never late', async () => {
+  const property = fc.property(fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity }), (numbers) => {
     const { sent, events } = exchange((count) => (numbers.next().value as number) % count);
     const reported = new Set<number>();
     for (const { bytes, time } of events.filter((event) => event.kind === 'send-datagram')) {
@@ -71,7 +71,7 @@ it('reports every datagram after all that may have caused it, and never late', (
     }
     expect(reported.size).toBe(sent.length);
   });
-  fc.assert(property, { seed: 1, numRuns: sampleSize(5, 40) });
+  await fc.assert(property, { seed: 1, numRuns: sampleSize(5, 40) });
 });
 
 it.each(steps)(

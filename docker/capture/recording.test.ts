@@ -27,11 +27,11 @@ function record(steps: readonly (Packet | number)[], captures = new Captures()):
 describe('TCP', () => {
   const accepted = segment('b', syn | ack, 499, 100);
 
-  it('is reassembled from a lossy network, however the captures interleave', () => {
+  it('is reassembled from a lossy network, however the captures interleave', async () => {
     const firstSeq = fc.oneof(fc.nat(), fc.integer({ min: 2 ** 32 - 40, max: 2 ** 32 - 1 }));
     const text = fc.string({ maxLength: 60, size: 'max' });
     const texts = fc.array(fc.record({ a: text, b: text }), { minLength: 1, maxLength: 3 });
-    const choices = fc.infiniteStream(fc.noBias(fc.nat()));
+    const choices = fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity });
     const property = fc.property(
       texts,
       fc.record({ a: firstSeq, b: firstSeq }),
@@ -65,7 +65,7 @@ describe('TCP', () => {
         expect(delivered.join('').length).toBe(packets[count - 1]?.readableBytes);
       },
     );
-    fc.assert(property, seeded);
+    await fc.assert(property, seeded);
   });
 
   it.each([
@@ -109,14 +109,14 @@ describe('UDP', () => {
       event.kind === 'send-datagram' ? `${event.to}: ${event.bytes.toString()}` : [],
     );
 
-  it('is reported once all fragments have left, in any order', () => {
+  it('is reported once all fragments have left, in any order', async () => {
     const all = udpFragments(text);
     const property = fc.property(fc.shuffledSubarray(all, { minLength: all.length - 1 }), (some) => {
       expect(datagrams([...some.slice(0, 2), ...some])).toEqual(
         some.length === all.length ? [`b: ${text}`] : [],
       );
     });
-    fc.assert(property, seeded);
+    await fc.assert(property, seeded);
   });
 
   it('does not mix in an old fragment with the same ID', () => {

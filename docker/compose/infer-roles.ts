@@ -1,7 +1,5 @@
 // Infers roles from the names of Compose services. Pure.
 
-import { groupBy } from '../../harness/core/group-by.ts';
-
 /** A trailing number, or a single letter after a separator. */
 const counter = String.raw`(?:[-_.]?\d+|[-_.][a-z])`;
 const counters = new RegExp(`(?<=.)${counter}+$`, 'i');
@@ -13,9 +11,9 @@ const byName = new Intl.Collator('en', { numeric: true }).compare;
  * in different roles. A service without siblings is a role of its own name.
  */
 export function inferRoles(services: readonly string[]): ReadonlyMap<string, readonly string[]> {
-  const families = groupBy(services.toSorted(byName), (name) => stem(name, counters));
+  const families = Map.groupBy(services.toSorted(byName), (name) => stem(name, counters));
   const roles = [...families].flatMap(([family, members]) => {
-    const shards = groupBy(members, (name) => stem(name, lastCounter));
+    const shards = Map.groupBy(members, (name) => stem(name, lastCounter));
     const isSharded =
       shards.size > 1 && [...shards].some(([shard, { length }]) => shard !== family && length > 1);
     return isSharded ? [...shards] : [[family, members] as const];

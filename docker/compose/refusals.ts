@@ -1,6 +1,5 @@
 // Why a Compose project cannot be started safely and faithfully, and the override file with which it can. Pure.
 
-import { groupBy } from '../../harness/core/group-by.ts';
 import type { ComposeConfig, ServiceConfig, VolumeConfig } from './compose-config.ts';
 import { unsupportedKeys } from './service-keys.ts';
 import type { Binds } from './service-mounts.ts';
@@ -91,7 +90,7 @@ function bindProblem(path: string, binds: Binds): string | undefined {
 
 /** In YAML's flow style, which fits into one line and survives wrapping. */
 function overrideText(refusals: readonly Refusal[], depth = 0): string {
-  const members = [...groupBy(refusals, ({ path }) => path[depth])].flatMap(([key, group]) =>
+  const members = [...Map.groupBy(refusals, ({ path }) => path[depth])].flatMap(([key, group]) =>
     key === undefined
       ? [...new Set(group.flatMap(({ entries }) => entries))]
       : `${yamlText(key)}: ${overrideText(group, depth + 1)}`,

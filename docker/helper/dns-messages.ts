@@ -60,7 +60,7 @@ function addressRecords(reply: Buffer, firstAt: number): readonly Buffer[] {
 }
 
 function nameEnd(message: Buffer, start: number): number {
-  for (let at = start; ; ) {
+  for (let at = start; ;) {
     const length = message[at] ?? 0;
     if (length === 0) return at + 1;
     if (length >= namePointer) return at + 2;

@@ -11,8 +11,8 @@ function engineWith(images: readonly string[]): Engine {
 }
 
 it.each([
-  [13, '20.19.0', 'node:20-trixie-slim'],
-  [13, '24.1.0', 'node:24-trixie-slim'],
+  [13, '26.1.0', 'node:26-trixie-slim'],
+  [13, '27.0.0', 'node:27-trixie-slim'],
   [12, '26.0.0', 'node:26-bookworm-slim'],
 ] as const)('the default base for Debian %i and Node.js %s is %s', (debian, version, name) => {
   expect(defaultBase(debian, version)).toBe(name);

@@ -1,7 +1,7 @@
 // Writes files from memory as a tar archive (POSIX ustar), the format of a build context. It contains no dates, owners or modes of this
 // machine, so that equal files give equal archives.
 
-import { Header } from 'tar/header';
+import { Header } from 'tar/core/raw';
 
 export interface PackedFile {
   /** With slashes; at most 255 bytes, of which at most 100 for the file name. */

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { Header, type HeaderData } from 'tar/header';
+import { Header, type HeaderData } from 'tar/core/raw';
 import type { OciConfig } from '../../harness/core/images/image-config.ts';
 
 export type Member = HeaderData & { readonly content?: string | Buffer };

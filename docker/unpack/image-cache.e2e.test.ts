@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import zlib, { gzipSync } from 'node:zlib';
-import { Pax } from 'tar/pax';
+import { Pax } from 'tar/core/raw';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Engine } from '../engine/engine.ts';
 import { fakeEngine, healthy } from '../engine/fake-engine.fixture.ts';
@@ -245,26 +245,21 @@ describe('unpacking an image', () => {
     );
   });
 
-  const { zstdCompressSync } = zlib as { zstdCompressSync?: (bytes: Buffer) => Buffer };
-
-  it.skipIf(zstdCompressSync === undefined)(
-    'reads a zstd layer of many frames (Node.js 22.15 and up)',
-    async () => {
-      const content = `${Array.from({ length: 90_000 }, (_, n) => n).join()}${'0'.repeat(400_000)}`;
-      const layer = tarOf([{ path: 'file', content }]);
-      const skippable = Buffer.from('502a4d1803000000746f63', 'hex');
-      const frames = [0, 100, 512, 300_000].flatMap((start, i, starts) => [
-        zstdCompressSync?.(layer.subarray(start, starts[i + 1])) as Buffer,
-        skippable,
-      ]);
-      const whole = Buffer.concat(frames);
-      await expect(unpack(savedArchive([whole.subarray(0, 2000)], configOf([layer])))).rejects.toThrow(
-        'truncated',
-      );
-      const { root } = await unpack(savedArchive([whole], configOf([layer])));
-      expect(readFileSync(join(root, 'file'), 'utf8')).toBe(content);
-    },
-  );
+  it('reads a zstd layer of many frames', async () => {
+    const content = `${Array.from({ length: 90_000 }, (_, n) => n).join()}${'0'.repeat(400_000)}`;
+    const layer = tarOf([{ path: 'file', content }]);
+    const skippable = Buffer.from('502a4d1803000000746f63', 'hex');
+    const frames = [0, 100, 512, 300_000].flatMap((start, i, starts) => [
+      zlib.zstdCompressSync(layer.subarray(start, starts[i + 1])),
+      skippable,
+    ]);
+    const whole = Buffer.concat(frames);
+    await expect(unpack(savedArchive([whole.subarray(0, 2000)], configOf([layer])))).rejects.toThrow(
+      'truncated',
+    );
+    const { root } = await unpack(savedArchive([whole], configOf([layer])));
+    expect(readFileSync(join(root, 'file'), 'utf8')).toBe(content);
+  });
 
   it('rejects a bad image with the reason, and keeps nothing of it', async () => {
     vi.stubEnv('FAULTLINE_MAX_IMAGE_MIB', '1');

@@ -2,10 +2,9 @@
 // headers, because that package's parser drops the whiteouts that Docker writes with a link name.
 
 import { createHash } from 'node:crypto';
-import { pipeline, Readable, type Transform } from 'node:stream';
+import { pipeline, Readable } from 'node:stream';
 import zlib from 'node:zlib';
-import { Header, type HeaderData } from 'tar/header';
-import { Pax } from 'tar/pax';
+import { Header, type HeaderData, Pax } from 'tar/core/raw';
 import { defined } from '../../harness/core/defined.ts';
 import { decompressFrames } from './zstd-frames.ts';
 
@@ -77,7 +76,7 @@ class TarParser {
   }
 
   write(chunk: Buffer): void {
-    for (let offset = 0; offset < chunk.length; ) offset += this.#consume(chunk.subarray(offset));
+    for (let offset = 0; offset < chunk.length;) offset += this.#consume(chunk.subarray(offset));
   }
 
   /** Returns the number of bytes used. */
@@ -167,8 +166,5 @@ async function decompressed(source: AsyncIterable<Buffer | string>): Promise<Asy
   const magic = first.toString('hex', 0, 4);
   // An error destroys the last stream, whose reader then throws it.
   if (magic.startsWith('1f8b')) return pipeline(Readable.from(all()), zlib.createGunzip(), () => undefined);
-  if (magic !== '28b52ffd') return all();
-  const { createZstdDecompress } = zlib as { createZstdDecompress?: () => Transform };
-  if (createZstdDecompress === undefined) throw new Error('it uses zstd, which needs Node.js 22.15 or newer');
-  return decompressFrames(all(), createZstdDecompress);
+  return magic === '28b52ffd' ? decompressFrames(all()) : all();
 }

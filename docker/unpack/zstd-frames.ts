@@ -1,24 +1,22 @@
-// Node.js decompresses only the first frame of a zstd stream, but a layer may have many, such as one for each file. This splits the
-// stream by the headers that RFC 8878 defines.
+// A layer may have many zstd frames, such as one for each file. Node.js 26.1 silently stops where a frame ends with a chunk of its
+// input, so this splits the stream by the headers that RFC 8878 defines.
 
-import { pipeline, Readable, type Transform } from 'node:stream';
+import { pipeline, Readable } from 'node:stream';
+import { createZstdDecompress } from 'node:zlib';
 
 const frameMagic = 0xfd2fb528;
 /** The last four bits may have any value. */
 const skippableMagic = 0x184d2a50;
 const runLengthBlock = 1;
 
-export async function* decompressFrames(
-  source: AsyncIterable<Buffer>,
-  createDecompressor: () => Transform,
-): AsyncGenerator<Buffer> {
+export async function* decompressFrames(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   const input = new ByteReader(source);
   while (await input.hasMore()) {
     const start = await input.read(4);
     const magic = start.readUInt32LE();
     if (magic === frameMagic) {
       // An error destroys the last stream, whose reader then throws it.
-      yield* pipeline(Readable.from(frameAfter(start, input)), createDecompressor(), () => undefined);
+      yield* pipeline(Readable.from(frameAfter(start, input)), createZstdDecompress(), () => undefined);
     } else if (magic >>> 4 === skippableMagic >>> 4) await input.skip((await input.read(4)).readUInt32LE());
     else throw new Error('its zstd data is damaged');
   }
@@ -36,7 +34,7 @@ async function* frameAfter(magic: Buffer, input: ByteReader): AsyncGenerator<Buf
     descriptor,
     await input.read(windowBytes + dictionaryIdBytes + contentSizeBytes),
   ]);
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     const header = await input.read(3);
     const bits = header.readUIntLE(0, 3);
     isLast = (bits & 1) === 1;
@@ -69,7 +67,7 @@ class ByteReader {
   }
 
   async skip(length: number, onPart?: (part: Buffer) => void): Promise<void> {
-    for (let left = length; left > 0; ) {
+    for (let left = length; left > 0;) {
       if (!(await this.hasMore())) throw new Error('it is truncated');
       const part = this.#rest.subarray(0, left);
       this.#rest = this.#rest.subarray(part.length);

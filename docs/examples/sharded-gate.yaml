@@ -7,7 +7,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: exec node_modules/.bin/faultline gate --shard ${{ matrix.shard }}/4
@@ -31,7 +31,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - uses: actions/download-artifact@v8
         with: { path: shards }

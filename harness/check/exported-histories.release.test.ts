@@ -109,7 +109,7 @@ const lagging: Defect = { nodes: ['n2'], hasFaults: true, seed: 1 };
 const lost: Defect = { nodes: ['n1', 'n2', 'n3'], hasFaults: true, seed: 1 };
 
 it.each(cases)('%s with %j', async (workload, level) => {
-  const property = fc.asyncProperty(defects, async (defect) => {
+  const property = fc.property(defects, async (defect) => {
     const { run, file } = await verdictsOf(workload, level, defect);
     expect(file.startsWith('INVALID'), `${run}\n${file}`).toBe(run.startsWith('INVALID'));
     expect(file).toMatch(/^(?:VALID|INVALID|UNKNOWN)/);

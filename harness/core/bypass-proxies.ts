@@ -20,7 +20,6 @@ export function bypassProxies(host: string): void {
   process.env['NO_PROXY'] = process.env['no_proxy'];
   const usesProxies =
     (process.env['NODE_USE_ENV_PROXY'] ?? '') !== '' || process.execArgv.includes('--use-env-proxy');
-  // Node.js 24 reads the variables only once, at least for node:http. Older type definitions lack this function.
-  const { setGlobalProxyFromEnv } = http as { setGlobalProxyFromEnv?: () => unknown };
-  if (usesProxies) setGlobalProxyFromEnv?.();
+  // Node.js reads the variables only once, at least for node:http.
+  if (usesProxies) http.setGlobalProxyFromEnv();
 }

@@ -27,10 +27,10 @@ async function copySparse(from: string, to: string, mode: number): Promise<void>
   await rm(to, { force: true });
   await using target = await openFile(to, 'wx', mode);
   const chunk = Buffer.alloc(chunkBytes);
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     const { bytesRead } = await source.read(chunk, 0, chunkBytes, position);
     if (bytesRead === 0) return await target.truncate(position);
-    for (let at = 0; at < bytesRead; ) {
+    for (let at = 0; at < bytesRead;) {
       const size = Math.min(holeBytes, bytesRead - at);
       const isHole = zeros.compare(chunk, at, at + size, 0, size) === 0;
       at += isHole ? size : (await target.write(chunk, at, size, position + at)).bytesWritten;

@@ -13,8 +13,6 @@ export type * from '../api/node.ts';
 export interface Node extends PublicNode {
   /** A kill or a power loss may wait for a moment that puts data at risk, and takes no time after it. */
   readonly waitsToCrash?: true;
-  /** Its endpoints may accept connections while nothing listens on the node, and then close them. */
-  readonly hasPortProxy?: true;
   /** Streams files into a directory on this machine, even if the node is frozen or powered off. */
   copyFiles?(files: FileSet, target: string): Promise<void>;
 }

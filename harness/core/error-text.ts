@@ -23,7 +23,7 @@ function messageOf(thrown: unknown): string {
 /** The error and all of its causes. */
 export function causes(error: unknown): readonly object[] {
   const found: object[] = [];
-  for (const queue = [error]; queue.length > 0 && found.length < 10; ) {
+  for (const queue = [error]; queue.length > 0 && found.length < 10;) {
     const next = queue.shift();
     if (typeof next !== 'object' || next === null) continue;
     found.push(next);

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { isSupportedNode, nodeVersionError, supportedNodes, supportedNodesText } from './node-version.ts';
+import { minNodeMajor, nodeVersionError, supportedNodesText } from './node-version.ts';
 import { scriptPath } from './process/script-path.ts';
 
 /** Run before the program: it sees this version, and no export that newer versions added. */
@@ -20,10 +20,10 @@ interface Manifest {
   readonly engines?: { readonly node?: string };
 }
 
-/** The packages in the lock file, this one included, whose `engines` exclude one of the versions. */
-async function packagesRefusing(versions: readonly string[]): Promise<readonly string[]> {
+/** The packages in the lock file, this one included, whose `engines` exclude the version. */
+async function packagesRefusing(version: string): Promise<readonly string[]> {
   const engines = ':attr(engines, [node])';
-  const query = versions.map((version) => `${engines}:not(:semver(${version}, ${engines}))`).join(', ');
+  const query = `${engines}:not(:semver(${version}, ${engines}))`;
   const { stdout } = await execa('npm', ['query', '--package-lock-only', query], {
     cwd: fileURLToPath(root),
   });
@@ -31,35 +31,23 @@ async function packagesRefusing(versions: readonly string[]): Promise<readonly s
 }
 
 describe('the supported versions of Node.js', () => {
-  it.each(['20.19.0', '20.20.2', '22.12.0', '22.22.3', '24.0.0', '30.1.0'])('%s is supported', (version) => {
+  it.each(['26.0.0', '26.15.1', '30.1.0'])('%s is supported', (version) => {
     expect(nodeVersionError(version)).toBeUndefined();
   });
 
-  it.each(['16.20.2', '18.20.4', '20.0.0', '20.18.3', '21.7.3', '22.0.0', '22.11.0', '23.11.1'])(
-    '%s is refused',
-    (version) => {
-      expect(nodeVersionError(version)).toBe(
-        `this is Node.js ${version}; Faultline needs Node.js 20.19+, 22.12+ or 24+`,
-      );
-    },
-  );
+  it.each(['8.17.0', '20.20.2', '24.11.0', '25.9.0'])('%s is refused', (version) => {
+    expect(nodeVersionError(version)).toBe(`this is Node.js ${version}; Faultline needs Node.js 26 or newer`);
+  });
 
   it('are those that package.json and its lock file state', () => {
     const { packages } = JSON.parse(read('package-lock.json')) as { packages: Record<string, Manifest> };
     const manifests = [JSON.parse(read('package.json')) as Manifest, packages['']];
-    expect(manifests.map((each) => each?.engines?.node)).toEqual([supportedNodes, supportedNodes]);
+    expect(manifests.map((each) => each?.engines?.node)).toEqual(Array(2).fill(`>=${minNodeMajor}`));
   });
 
   // npm silently leaves out an optional package, such as a native binding, on a version outside its `engines`.
   it('are supported by every package in the lock file', async () => {
-    const upTo = (length: number) => Array.from({ length }, (_, i) => i);
-    const oldestOfMajors = upTo(32).flatMap(
-      (major) =>
-        upTo(40)
-          .map((minor) => `${major}.${minor}.0`)
-          .find(isSupportedNode) ?? [],
-    );
-    const [supported, tooOld] = await Promise.all([oldestOfMajors, ['22.11.0']].map(packagesRefusing));
+    const [supported, tooOld] = await Promise.all([`${minNodeMajor}.0.0`, '22.11.0'].map(packagesRefusing));
     // npm installs Rolldown's WebAssembly build only on request.
     const onRequest = ['@rolldown/binding-wasm32-wasi', '@napi-rs/wasm-runtime'];
     expect(supported?.filter((name) => !onRequest.includes(name))).toEqual([]);
@@ -93,10 +81,10 @@ describe('the supported versions of Node.js', () => {
     const entry = pathToFileURL(scriptPath('bundle/library.js')).href;
     const { stderr } = await execa(
       process.execPath,
-      [...asOldNode('21.7.3'), '--input-type=module', '--eval', `await import('${entry}')`],
+      [...asOldNode('24.11.0'), '--input-type=module', '--eval', `await import('${entry}')`],
       { reject: false },
     );
-    expect(stderr).toContain('Error: faultline: this is Node.js 21.7.3; Faultline needs');
+    expect(stderr).toContain('Error: faultline: this is Node.js 24.11.0; Faultline needs');
   });
 
   it('the library entry point checks the version before evaluating anything else', () => {

@@ -1,14 +1,13 @@
 // The supported Node.js versions. This file has no imports and uses only old syntax, so that any version can load it and
 // report the problem.
 
-/** Must match `engines` in package.json, and lie within those of our dependencies. */
-export const supportedNodes = '^20.19.0 || ^22.12.0 || >=24.0.0';
+/** Must match `engines` in package.json, and be one that our dependencies support. */
+export const minNodeMajor = 26;
 
-export const supportedNodesText = 'Node.js 20.19+, 22.12+ or 24+';
+export const supportedNodesText = `Node.js ${minNodeMajor} or newer`;
 
 export function isSupportedNode(version: string): boolean {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  return major >= 24 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
+  return Number.parseInt(version, 10) >= minNodeMajor;
 }
 
 /** A one-line error message, or undefined if the version is supported. */

@@ -2,7 +2,6 @@
 
 import { textTable } from '../../reports/text/text-table.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
-import { groupBy } from '../core/group-by.ts';
 import type { Diagnosis } from './doctor.ts';
 import type { DoctorCheck } from './doctor-check.ts';
 import type { Ruling } from './environment-trial.ts';
@@ -61,7 +60,7 @@ export function tableLines(rows: readonly FaultRow[], environments: readonly str
   ]);
   return [
     ...textTable([['Faults', ...environments], ...cells]),
-    ...[...groupBy(missing, ({ reason }) => reason)].map(
+    ...[...Map.groupBy(missing, ({ reason }) => reason)].map(
       ([reason, of]) =>
         `- ${of.length === rows.length ? 'all faults' : of.map(({ fault }) => fault).join(', ')} with --env ${reason}`,
     ),

@@ -17,7 +17,7 @@ const signal = new AbortController().signal;
 const note = () => undefined;
 
 const fit: MachineFacts = {
-  nodeVersion: '20.19.0',
+  nodeVersion: '26.1.0',
   cores: 2,
   memoryBytes: { total: 8 * 2 ** 30, available: 4 * 2 ** 30 },
   freeDiskBytes: 2 ** 31,

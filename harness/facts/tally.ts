@@ -1,7 +1,5 @@
 // Counts calls and their errors by service, which is a kind of call on one node. Pure.
 
-import { groupBy } from '../core/group-by.ts';
-
 export interface Service {
   readonly node: string;
   /** The kind of call. */
@@ -30,7 +28,7 @@ export const serviceKey = ({ node, call }: Service): string => `${node} ${call}`
 const isAnswered = ({ error }: CountedCall): boolean => error === undefined;
 
 export function tallyOf(calls: readonly CountedCall[]): Tally {
-  return [...groupBy(calls, serviceKey).values()].map((own) => {
+  return [...Map.groupBy(calls, serviceKey).values()].map((own) => {
     const { node, call } = own[0] as CountedCall;
     const errors: Record<string, number> = {};
     for (const { error } of own) if (error !== undefined) errors[error] = (errors[error] ?? 0) + 1;
@@ -40,12 +38,12 @@ export function tallyOf(calls: readonly CountedCall[]): Tally {
 
 /** Errors before a service's first answer belong to its start. */
 export function tallyOfWarmUp(calls: readonly CountedCall[]): Tally {
-  return tallyOf([...groupBy(calls, serviceKey).values()].flatMap(fromFirstAnswer)).filter(hasAnswers);
+  return tallyOf([...Map.groupBy(calls, serviceKey).values()].flatMap(fromFirstAnswer)).filter(hasAnswers);
 }
 
 /** A client's first calls may meet a stale connection, or an election. They count only for a service that got no others. */
 export function tallyOfLap(calls: readonly CountedCall[]): Tally {
-  const counted = [...groupBy(calls, ({ client }) => client).values()].flatMap(fromFirstAnswer);
+  const counted = [...Map.groupBy(calls, ({ client }) => client).values()].flatMap(fromFirstAnswer);
   const made = new Set(counted.map(serviceKey));
   return tallyOf([...counted, ...calls.filter((each) => !made.has(serviceKey(each)))]);
 }
@@ -60,7 +58,7 @@ export function hasAnswers({ answers }: ServiceCount): boolean {
 
 /** Adds up the entries of each service. */
 export function pooled(tallies: readonly Tally[]): Tally {
-  return [...groupBy(tallies.flat(), serviceKey).values()].map((own) => {
+  return [...Map.groupBy(tallies.flat(), serviceKey).values()].map((own) => {
     const errors: Record<string, number> = {};
     for (const each of own)
       for (const [error, count] of Object.entries(each.errors)) errors[error] = (errors[error] ?? 0) + count;
@@ -81,13 +79,13 @@ export function shareOf(tally: Tally, error?: string): Share {
 
 /** A warm-up's share, unless no node had the error twice. One error on each node may belong to its start, and gives no rate. */
 export function steadyShareOf(warmUp: Tally, error: string): Share {
-  const byNode = [...groupBy(warmUp, ({ node }) => node).values()];
+  const byNode = [...Map.groupBy(warmUp, ({ node }) => node).values()];
   const share = shareOf(warmUp, error);
   return byNode.some((own) => shareOf(own, error).errors > 1) ? share : { ...share, errors: 0 };
 }
 
 export function wholeAndParts(tally: Tally, by: keyof Service): readonly Tally[] {
-  const parts = [...groupBy(tally, (each) => each[by]).values()];
+  const parts = [...Map.groupBy(tally, (each) => each[by]).values()];
   return parts.length > 1 ? [tally, ...parts] : parts;
 }
 

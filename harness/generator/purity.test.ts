@@ -73,8 +73,8 @@ const { plan } = fc.letrec<{ plan: OpGenerator }>((tie) => ({
   ),
 }));
 
-test('next and update have no side effects, in any combination of generators', () => {
-  fc.assert(
+test('next and update have no side effects, in any combination of generators', async () => {
+  await fc.assert(
     fc.property(plan, seeds, (original, seed) => {
       const stream = Stream.of(seed);
       const run = (subject: OpGenerator) =>

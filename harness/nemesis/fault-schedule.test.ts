@@ -88,8 +88,8 @@ describe('the schedule of a fault', () => {
     expect(Math.max(...waits)).toBeLessThanOrEqual(3_000);
   });
 
-  it('alternates between injecting and healing, however long the calls take', () => {
-    fc.assert(
+  it('alternates between injecting and healing, however long the calls take', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat({ max: 40_000 }), (seed, slowMs) => {
         const fs = invocations(simulate(plan(seed), { maxOps: 20, reply: taking(slowMs) })).map((op) => op.f);
         expect(fs).toEqual(Array.from({ length: 20 }, (_, i) => (i % 2 === 0 ? 'kill' : 'unkill')));
@@ -112,8 +112,8 @@ describe('the schedule of a fault', () => {
     expect((times[1]?.[1] ?? 0) - (times[0]?.[1] ?? 0)).toBe(2_501);
   });
 
-  it('a fault lasts at least half an interval after its injection has ended', () => {
-    fc.assert(
+  it('a fault lasts at least half an interval after its injection has ended', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat({ max: 40_000 }), (seed, slowMs) => {
         const ops = simulate(plan(seed), { maxOps: 20, reply: taking(slowMs) });
         for (const [i, op] of ops.entries()) {
@@ -142,8 +142,8 @@ describe('the schedule of a fault', () => {
     expect(Math.min(...held)).toBe(minMs);
   });
 
-  it('leaves a gap of at least half an interval between a heal and the next injection', () => {
-    fc.assert(
+  it('leaves a gap of at least half an interval between a heal and the next injection', async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const ops = simulate(plan(seed), { maxOps: 20, reply: taking(50) });
         for (const [i, op] of ops.entries()) {

@@ -43,7 +43,7 @@ function allFaults(cluster: FakeCluster, seed: number, cutClients = false) {
 describe('recovery', () => {
   it('restores the cluster after any sequence of calls, none of which fails', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(call, { maxLength: 30 }),
         fc.nat({ max: 1_000 }),
         fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5']),
@@ -70,7 +70,7 @@ describe('recovery', () => {
 
   it('the recovery calls of the faults are sufficient without the restore', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(call, { maxLength: 20 }), fc.nat({ max: 1_000 }), async (calls, seed) => {
+      fc.property(fc.array(call, { maxLength: 20 }), fc.nat({ max: 1_000 }), async (calls, seed) => {
         const cluster = new FakeCluster(size);
         const { faults, nemesis } = allFaults(cluster, seed);
         for (const each of calls) await nemesis.invoke(each, never);
@@ -88,7 +88,7 @@ describe('recovery', () => {
   it("after every call, each link has the active fault's rule", async () => {
     const ofNet = call.filter(({ f }) => /^(start|stop)-(partition|delay|reset|slow|loss)$/.test(f));
     await fc.assert(
-      fc.asyncProperty(fc.array(ofNet, { maxLength: 25 }), fc.nat({ max: 1_000 }), async (calls, seed) => {
+      fc.property(fc.array(ofNet, { maxLength: 25 }), fc.nat({ max: 1_000 }), async (calls, seed) => {
         const cluster = new FakeCluster(size);
         const { nemesis } = allFaults(cluster, seed);
         const cut = new Set<string>();

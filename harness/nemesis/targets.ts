@@ -15,9 +15,7 @@ type TargetWord = (typeof targetWords | typeof namedOnly)[number];
 
 /** A word, node names, or a word that applies to one role. */
 export type TargetSpec =
-  | TargetWord
-  | readonly NodeName[]
-  | { readonly role: string; readonly target: TargetWord };
+  TargetWord | readonly NodeName[] | { readonly role: string; readonly target: TargetWord };
 
 export interface Targets {
   /** In the order of the cluster; empty if none of the names exists. */

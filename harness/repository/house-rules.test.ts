@@ -245,9 +245,4 @@ describe('house rules', () => {
     const byName = /[!=]== 'sim'|\('sim'\)/;
     expect(production.filter((file) => byName.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
   });
-
-  it('no import fails on an old Node.js before the version check', () => {
-    const early = /import \{[^}]*\bcrc32\b[^}]*\} from 'node:zlib'/;
-    expect(production.filter((file) => early.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
-  });
 });

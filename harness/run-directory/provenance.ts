@@ -19,7 +19,7 @@ export async function provenance(): Promise<Record<string, string>> {
 }
 
 export async function gitCommit(): Promise<Record<string, string>> {
-  // Loaded lazily, because unsupported Node.js versions would fail on it before the entry point could report the version.
+  // Loaded lazily, because a command that only checks a file does not need it.
   const { execa } = await import('execa');
   const git = (...args: string[]) => execa('git', args, { reject: false, timeout: 10_000 });
   const head = await git('log', '-1', '--no-show-signature', '--abbrev=12', '--format=%h%n%cI%n%s');

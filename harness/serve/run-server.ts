@@ -190,7 +190,7 @@ async function follow(root: string, directory: string, response: ServerResponse)
   const run = new LiveRun(directory, checker, plan.faults);
   await run.follow();
   response.writeHead(200, { 'Content-Type': 'text/event-stream' });
-  for (let ended = false; !ended && !response.destroyed; ) {
+  for (let ended = false; !ended && !response.destroyed;) {
     // Checked before reading, so that the last lines are not missed.
     ended = (await runFile(directory, 'results.json')) !== undefined;
     await run.follow();

@@ -71,7 +71,7 @@ export class SimulatedTap implements TrafficTap {
     while (answers.at(-1)?.length === maxAnswerBytes) answers.push(fetchBytes('tapped'));
     const offsetNanos = Number(process.hrtime.bigint() - (answers[0] as Buffer).readBigUInt64LE());
     const records = Buffer.concat(answers.map((answer) => answer.subarray(8)));
-    for (let at = 0; at < records.length; ) {
+    for (let at = 0; at < records.length;) {
       const kind = recordKinds[records.readUInt16LE(at + 16)] as TapRecord['kind'];
       const size = records.readUInt32LE(at + 12);
       const end = at + headerBytes + (kind.startsWith('send') ? size : 0);

@@ -166,7 +166,7 @@ ${defaults}    steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
 ${setup.join('')}${install}      - name: Build the store
         run: ${build}
       - name: Allow the user namespaces that the simulator needs
@@ -223,7 +223,7 @@ function gitlabPipeline(project: Project): string {
 # On a runner that cannot simulate, the gate is unknown if its \`fuzz\` entry has \`environment: 'sim'\`.
 # Without that setting, it fuzzes in real time instead, and can pass without testing power loss.
 faultline:
-  image: node:24-trixie
+  image: node:26-trixie
   timeout: 60m
 ${project.needsDocker ? gitlabDocker.service : ''}  before_script:
 ${setup}${install}    # Builds the store.

@@ -30,7 +30,7 @@ export function readConversation(conversation: Conversation, project = noProject
 export function inChunks(conversation: Conversation, sizes: readonly number[]): Conversation {
   const chunks: [Side, Buffer][] = [];
   for (const [side, bytes] of conversation) {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const size = sizes[chunks.length % sizes.length] ?? 1;
       chunks.push([side, bytes.subarray(at, at + size)]);
       at += size;
@@ -43,13 +43,13 @@ export function inChunks(conversation: Conversation, sizes: readonly number[]): 
 export function testDecoderProperties(conversationOf: () => Conversation, project = noProject): void {
   const options = { seed: 1, numRuns: 40 };
 
-  test('any split into chunks gives the same messages', () => {
+  test('any split into chunks gives the same messages', async () => {
     const conversation = conversationOf();
     const whole = readConversation(conversation, project);
     expect(whole.length).toBeGreaterThan(0);
     expect(whole.filter(({ payload }) => payload.json === undefined)).toEqual([]);
     const sizes = fc.array(fc.integer({ min: 1, max: 200 }), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, (each) => {
         expect(readConversation(inChunks(conversation, each), project)).toEqual(whole);
       }),
@@ -68,8 +68,8 @@ export function testDecoderProperties(conversationOf: () => Conversation, projec
 
   const damages = fc.tuple(fc.nat(), fc.nat(), fc.uint8Array({ minLength: 1, maxLength: 64 }));
 
-  test('damage costs no earlier message', () => {
-    fc.assert(
+  test('damage costs no earlier message', async () => {
+    await fc.assert(
       fc.property(damages, ([turn, offset, noise]) => {
         const intact = cutOff(conversationOf(), turn, offset);
         const before = readConversation(intact, project);
@@ -80,8 +80,8 @@ export function testDecoderProperties(conversationOf: () => Conversation, projec
   });
 
   // Each run may have to fill the limit for one message.
-  test('endless noise ends as unread', () => {
-    fc.assert(
+  test('endless noise ends as unread', async () => {
+    await fc.assert(
       fc.property(damages, ([turn, offset, noise]) => {
         const damaged = withNoise(cutOff(conversationOf(), turn, offset), noise);
         const reader = new ConnectionReader(protocols, project);

@@ -83,7 +83,7 @@ export class Input {
 
   /** Hands the next `size` bytes to `inner` as they come, or skips them. The size has no limit. */
   *pass(size: number, inner?: Input): Reading {
-    for (let left = size; left > 0; ) {
+    for (let left = size; left > 0;) {
       const piece = yield* this.takeSome(left);
       left -= piece.length;
       inner?.push(piece);

@@ -16,7 +16,6 @@ import type { RaftFindings } from '../../checkers/raft/check-raft.ts';
 import { stats } from '../../checkers/stats.ts';
 import { stableLine } from '../core/crash-logs/crash-site.ts';
 import type { MessageCount } from '../core/environment.ts';
-import { groupBy } from '../core/group-by.ts';
 import type { System } from '../core/system.ts';
 import { forbiddenPatterns } from '../core/system-roles.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../facts/assertions.ts';
@@ -177,7 +176,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
       ...refusedAdditions(run),
       ...unhealthyControl(run),
     ]),
-    ...[...groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
+    ...[...Map.groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
   );
   const { messageCounts, failoverMessages } = checks;
   const { costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, failoverMessages }) } =

@@ -64,7 +64,7 @@ export class BuggyStore {
   }
 
   *#client(thread: number): Actor {
-    for (let process = thread; !this.#isEnding; ) {
+    for (let process = thread; !this.#isEnding;) {
       const key = this.#object.keys && this.#pick(this.#object.keys);
       const node = nodes[thread % nodes.length] as string;
       const draw = { below: this.#below, unique: () => ++this.#unique, process };

@@ -208,7 +208,7 @@ function columns(layout: Layout, drawn: readonly number[]): Html {
     }
   }
   const commands: Record<OutcomeName, string[]> = { ok: [], fail: [], info: [] };
-  for (let at = 0; at < worst.length; ) {
+  for (let at = 0; at < worst.length;) {
     const row = Math.floor(at / columnCount);
     let next = at + 1;
     while (next < (row + 1) * columnCount && worst[next] === worst[at]) next++;

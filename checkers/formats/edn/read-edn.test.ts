@@ -131,8 +131,8 @@ describe("what Clojure's prn writes beyond EDN", () => {
   });
 });
 
-it('any JSON value that is written reads back equal', () => {
-  fc.assert(
+it('any JSON value that is written reads back equal', async () => {
+  await fc.assert(
     fc.property(json, (value) => {
       expect(readEdn(`; a comment\n\n ${ednText(value)} `).map(canonicalJson)).toEqual([
         canonicalJson(value),

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { canonicalJson } from '../../json.ts';
 import { canonicalFlatObject } from './flat-object.ts';
 
-it('gives the canonical text of a flat object', () => {
+it('gives the canonical text of a flat object', async () => {
   const values = fc.oneof(fc.nat(), fc.constantFrom(null, true, '', 'a/b-1'));
   const objects = fc.dictionary(fc.stringMatching(/^[aB_019]{1,3}$/), values, { minKeys: 1, maxKeys: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(objects, fc.constantFrom('$&', '$& '), (object, spacing) => {
       expect(canonicalFlatObject(JSON.stringify(object).replaceAll(/[:,]/g, spacing))).toBe(
         canonicalJson(object),

@@ -12,7 +12,7 @@ import { placeIn, TextPlaces } from './text-of-bytes.ts';
 export function readJsonItems(text: string, line: number, history: ImportedHistory): void {
   const places = new TextPlaces(text, line);
   let array: 'none' | 'open' | 'closed' = 'none';
-  for (let at = nextItem(text, 0, false); at < text.length; ) {
+  for (let at = nextItem(text, 0, false); at < text.length;) {
     const character = text.charAt(at);
     const unexpected = (allowed: string): FormatError =>
       new FormatError(

@@ -24,12 +24,12 @@ export function* rowsOf(text: string, separator: string): Generator<Row> {
     return cell;
   };
   const cells: string[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const begin = line;
     cells.length = 0;
     // A comment may have unbalanced quotes.
     if (text.startsWith('# ', at)) while (at < text.length && !isLineEnd(text[at])) at++;
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       at = skipBlanks(text, at, separator);
       let cell: string;
       if (text[at] === '"') {

@@ -41,7 +41,7 @@ function searchKey<State>(
 ): Hidden {
   const { model, key, size } = whole;
   const all = whole.operations();
-  for (let rest = whole; ; ) {
+  for (let rest = whole; ;) {
     const { decision } = checkSubhistory(rest, { budget, configurations: Infinity });
     if (decision.validity !== 'invalid') return decision.validity === 'valid' ? 'nothing' : 'undecided';
     const shrunk = shrink(rest, decision, budget);

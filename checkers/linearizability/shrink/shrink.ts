@@ -189,7 +189,7 @@ function withoutRemovable<State>(
   budget: Budget,
 ): readonly Operation[] {
   let rest = operations;
-  for (let size = Math.ceil(operations.length / 2), before = 0; size > 1 || rest.length !== before; ) {
+  for (let size = Math.ceil(operations.length / 2), before = 0; size > 1 || rest.length !== before;) {
     if (budget.giveUp(0) !== undefined) return rest;
     if (size === 1) before = rest.length;
     const units = removable(model, rest);

@@ -25,10 +25,7 @@ export async function checkInThreads<State>(queue: KeyQueue<State>, threads: num
   const { budget, algorithm } = queue;
   const memoryBytes = budget.memoryBytes && Math.floor(budget.memoryBytes / threads);
   let cause: GaveUp | undefined;
-  let stop = (): void => undefined;
-  const stopped = new Promise<void>((resolve) => {
-    stop = resolve;
-  });
+  const { promise: stopped, resolve: stop } = Promise.withResolvers<void>();
   const checkKeys = async (): Promise<void> => {
     let thread: Thread | undefined;
     try {
@@ -74,7 +71,7 @@ function startThread(): Thread {
   const worker = new Worker(new URL('./check-thread.js', import.meta.url), {
     // Worker threads do not accept all flags of the process.
     execArgv: [],
-    // With Node.js 24's larger young generation, a full heap can crash the whole process instead of just the thread.
+    // With the default young generation, a full heap can crash the whole process instead of just the thread.
     resourceLimits: { maxOldGenerationSizeMb: Math.max(16, heap), maxYoungGenerationSizeMb: 48 },
   });
   const death = new Promise<Answer>((resolve) => {

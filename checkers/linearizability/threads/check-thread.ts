@@ -21,8 +21,7 @@ export interface Task {
 
 /** The check, or the error thrown by the model or an algorithm. `isLast`: the thread has ended. */
 export type Answer =
-  | { readonly keyResult: SubhistoryResult; readonly isLast?: true }
-  | { readonly thrown: unknown };
+  { readonly keyResult: SubhistoryResult; readonly isLast?: true } | { readonly thrown: unknown };
 
 async function runTask({ model: { module, name, initial }, ...task }: Task): Promise<Answer> {
   try {

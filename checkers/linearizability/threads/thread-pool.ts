@@ -19,7 +19,7 @@ export function threadsFor(requested: number | undefined, memoryBytes = Infinity
 
 /**
  * Whether a worker thread can recreate the model. Functions cannot be sent to a thread, so custom models are checked
- * in the calling thread. The same applies to uncompiled sources, because Node 20 cannot run TypeScript.
+ * in the calling thread. The same applies to uncompiled sources, since threads load only compiled modules.
  */
 export function fitsInThread<State>({ type }: Model<State>): boolean {
   return type?.source?.module.endsWith('.js') === true;

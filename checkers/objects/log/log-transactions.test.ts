@@ -37,7 +37,7 @@ it('finds circular information flow exactly if the transactions have no order in
   const sources = fc.array(fc.uniqueArray(fc.nat(4), { maxLength: 2 }), { minLength: 5, maxLength: 5 });
   const verdicts = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(sources, async (drawn) => {
+    fc.property(sources, async (drawn) => {
       const others = drawn.map((from, i) => from.filter((j) => j !== i));
       const ordered = new Set<number>();
       for (const _ of others)

@@ -30,7 +30,7 @@ export const uniqueQueue: Algorithm = uniqueValuesAlgorithm('unique-queue', 'enq
   const placed = new Set<number | undefined>();
   const order = new KeyedRows();
   let [enqueuedAt, dequeuedAt] = [0, 0];
-  for (let [i, j, k] = [0, 0, 0]; ; ) {
+  for (let [i, j, k] = [0, 0, 0]; ;) {
     poll();
     while (placed.has(byEnqueue[i]?.put)) i++;
     while (placed.has(byDequeue[j]?.put)) j++;

@@ -18,8 +18,7 @@ import {
 
 /** Undefined: never written. Until a result reports the revision, `revision` is only its lower bound. */
 type RevisionState =
-  | { readonly revision: number; readonly isExact: boolean; readonly value: Json }
-  | undefined;
+  { readonly revision: number; readonly isExact: boolean; readonly value: Json } | undefined;
 
 const name = 'revision-register';
 

@@ -119,7 +119,7 @@ function addNested(stays: readonly Stay[], order: KeyedRows, poll: Poll): number
   const popRows: number[] = [];
   const popTimes: number[] = [];
   let begun = 0;
-  for (let from = 0; from < size; ) {
+  for (let from = 0; from < size;) {
     poll();
     const first = stays[from]!.l;
     for (; begun < size && stays[byStart[begun]!]!.a < first; begun++)

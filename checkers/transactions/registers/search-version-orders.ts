@@ -96,7 +96,7 @@ export function searchVersionOrders(
     pairs: (readonly [Writer, Writer])[],
   ): (readonly [Writer, Writer])[] | undefined {
     let open = pairs;
-    for (let before = -1; before !== open.length; ) {
+    for (let before = -1; before !== open.length;) {
       before = open.length;
       const rest: (readonly [Writer, Writer])[] = [];
       for (const pair of open) {

@@ -11,7 +11,7 @@ export function shrinkViolation(
   let remaining = [...rows];
   let budget = maxRowsChecked;
   for (let size = Math.ceil(remaining.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let at = 0; at < remaining.length && budget > 0; ) {
+    for (let at = 0; at < remaining.length && budget > 0;) {
       const rest = [...remaining.slice(0, at), ...remaining.slice(at + size)];
       budget -= rest.length;
       if (rest.length > 0 && isBroken(rest)) remaining = rest;

@@ -74,7 +74,7 @@ export function followingClient(
     const reasons = new Map<StoreNode, string>();
     tried = [];
     const kind = isRead(call) ? 'read' : 'write';
-    for (let at = lastLeader !== undefined && refusals.holdsBack(kind) ? lastLeader : nodes[0]; ; ) {
+    for (let at = lastLeader !== undefined && refusals.holdsBack(kind) ? lastLeader : nodes[0]; ;) {
       if (at === undefined) throw new Error('a client needs a node');
       const { leader, isAnswer = false, ...outcome } = await callAt(at, call, signal);
       const isElsewhere = !isAnswer && outcome.type === 'fail' && ofNode.includes(outcome.error.code);

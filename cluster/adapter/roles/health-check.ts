@@ -44,7 +44,7 @@ export async function awaitHealthy(
   let dueMs = nextDueMs();
   let last: unknown = `the service does not listen, and its first check is due after ${Math.round(dueMs / 1000)} s`;
   const problem = (): string => `its healthcheck has not passed: ${errorText(last)}`;
-  for (let pauseMs = firstPauseMs; ; ) {
+  for (let pauseMs = firstPauseMs; ;) {
     await time.sleep(Math.max(1, Math.min(pauseMs, dueMs - now())), signal);
     if (signal.aborted) break;
     if (now() < dueMs && !(await isListening(node))) {

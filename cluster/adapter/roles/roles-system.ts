@@ -3,7 +3,6 @@
 import type { Service } from '../../../docker/compose/compose-services.ts';
 import type { Node } from '../../../harness/core/environment.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
-import { groupBy } from '../../../harness/core/group-by.ts';
 import type { System, SystemRole } from '../../../harness/core/system.ts';
 import { adapterSystem } from '../adapter-system.ts';
 import type { Placement } from '../startup/placement.ts';
@@ -38,7 +37,7 @@ export function rolesSystem(
   let nodes: readonly Node[] = [];
   const startup = new OrderedStartup(layouts, (node) => systemOf(node));
   const lifecycle = lifecycleOf(startup, layouts);
-  const roles = [...groupBy(layouts, ({ role }) => role)].map(([name, members]): SystemRole => {
+  const roles = [...Map.groupBy(layouts, ({ role }) => role)].map(([name, members]): SystemRole => {
     const tagged = services && withSubject(subject, () => serviceVersions(adapter, name, layouts, replaced));
     const store = roleAdapter(adapter, name, members, tagged);
     const problem = validateStore(store);
@@ -114,7 +113,7 @@ function placementOf(
   const layoutOf = (node: Node) => layouts.find(({ name }) => name === node.name) as NodeLayout;
   return {
     role,
-    roles: () => groupBy(nodes(), (node) => layoutOf(node).role),
+    roles: () => Map.groupBy(nodes(), (node) => layoutOf(node).role),
     servesClients: (node) => layoutOf(node).servesClients,
     listens(node) {
       const { servesClients, ports, service } = layoutOf(node);

@@ -7,7 +7,6 @@ import type { Health } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
 import { pollPauseMs } from './poll-pause.ts';
-import { warmUpFetch } from './warm-up-fetch.ts';
 
 /** Throws EnvironmentError when the signal aborts. `hasFixedPort`: the adapter named the port, instead of Faultline. */
 export async function awaitListening(
@@ -17,7 +16,6 @@ export async function awaitListening(
   hasFixedPort = false,
   onError?: (text: string) => void,
 ): Promise<void> {
-  if (node.hasPortProxy) await warmUpFetch();
   const at = node.endpoint('client');
   try {
     for (

@@ -90,9 +90,9 @@ describe('merged persist effects', () => {
     expect(merged.whenPersisted).toEqual(persisted(2));
   });
 
-  it('leave the same disk as persisting step by step', () => {
+  it('leave the same disk as persisting step by step', async () => {
     const change = fc.record({ keep: fc.nat(8), count: fc.nat(3), cuts: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(4), fc.array(change, { maxLength: 8 }), (length, changes) => {
         const disk = entries(1, ...Array.from({ length }, (_, position) => position + 1));
         let last = length;

@@ -75,11 +75,8 @@ export class Server {
   readonly #peers: PeerList;
   #running: Running | undefined;
   #clients: Listener | undefined;
-  #resolvePeerIdentity: (peerIdentity: PeerIdentity) => void = () => {};
   /** Resolves when the data is recovered. Peers that connect earlier must wait. */
-  readonly #peerIdentity = new Promise<PeerIdentity>((resolve) => {
-    this.#resolvePeerIdentity = resolve;
-  });
+  readonly #peerIdentity = Promise.withResolvers<PeerIdentity>();
   #onTransferDone: () => void = () => {};
   #isStopping = false;
 
@@ -94,7 +91,7 @@ export class Server {
       identity: () => this.#identity(),
       admit: (from, identity) =>
         this.#running === undefined
-          ? this.#peerIdentity.then((peerIdentity) => peerIdentity.admit(from, identity))
+          ? this.#peerIdentity.promise.then((peerIdentity) => peerIdentity.admit(from, identity))
           : this.#running.peerIdentity.admit(from, identity),
       metJoin: (peer) => this.#running?.peerIdentity.metJoin(peer) ?? 0,
       onFrame: (from, frame) => this.#onFrame(from, frame),
@@ -244,7 +241,7 @@ export class Server {
     });
     updatePeers();
     this.#running = { replica, requests, storage, peerIdentity };
-    this.#resolvePeerIdentity(peerIdentity);
+    this.#peerIdentity.resolve(peerIdentity);
     const from = snapshot === undefined ? '' : `a snapshot at index ${snapshot.index} and `;
     host.log(
       `started in term ${hardState.term} with ${from}${entries.length} log entries, ${peers.size} peers`,

@@ -6,8 +6,7 @@ import type { Found, OperationResult } from '../state-machine/operation.ts';
 
 /** A request for one key. */
 export type KeyRequest =
-  | Extract<ReadRequest, { readonly key: string }>
-  | Exclude<RegisterCommand, Transaction>;
+  Extract<ReadRequest, { readonly key: string }> | Exclude<RegisterCommand, Transaction>;
 
 export type GuardedReply =
   | { readonly kind: 'reply'; readonly reply: Reply }

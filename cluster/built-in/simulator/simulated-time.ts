@@ -63,10 +63,7 @@ export function simTime(world: Pick<World, 'time' | 'wallMs' | 'reseed'>): RunTi
  * Runs `work` in virtual time. An unhandled rejection is a bug in a simulated process or in the simulator, and ends the run.
  */
 async function drive<T>(time: World['time'], work: () => Promise<T>): Promise<T> {
-  let fail: (error: unknown) => void = () => {};
-  const broken = new Promise<never>((_, reject) => {
-    fail = reject;
-  });
+  const { promise: broken, reject: fail } = Promise.withResolvers<never>();
   const result = await withRejectionHandler(fail, () => time.runFor(Promise.race([work(), broken])));
   // A rejection in the last moments is reported only now.
   return Promise.race([broken, Promise.resolve(result)]);

@@ -5,8 +5,8 @@ import { type Command, decodeCommand, encodeCommand } from './command.ts';
 import { randomCommand } from './random-commands.fixture.ts';
 
 describe('encodeCommand and decodeCommand', () => {
-  it('restore every command', () => {
-    fc.assert(
+  it('restore every command', async () => {
+    await fc.assert(
       fc.property(randomCommand, (original) => {
         const text = encodeCommand(original);
         expect(text).toBe(canonicalJson(original as unknown as Json));

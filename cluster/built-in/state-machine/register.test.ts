@@ -69,7 +69,7 @@ describe('RegisterMap', () => {
 });
 
 describe('the hash of a register map', () => {
-  it('is independent of the order in which keys were written', () => {
+  it('is independent of the order in which keys were written', async () => {
     const writes = fc.uniqueArray(fc.tuple(fc.string(), fc.jsonValue() as fc.Arbitrary<Json>), {
       selector: ([key]) => key,
       minLength: 1,
@@ -78,7 +78,7 @@ describe('the hash of a register map', () => {
     const shuffled = writes.chain((one) =>
       fc.tuple(fc.constant(one), fc.shuffledSubarray(one, { minLength: one.length })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([one, other]) => {
         expect(mapOf(one).hash()).toBe(mapOf(other).hash());
       }),

@@ -149,9 +149,9 @@ describe('a session', () => {
     expect(machine.sessions.size).toBe(maxSessions);
   });
 
-  it('executes each command exactly once under random retries', () => {
+  it('executes each command exactly once under random retries', async () => {
     const arrivals = fc.array(fc.integer({ min: 1, max: sessionWindow }), { minLength: 1, maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(arrivals, (sequences) => {
         const machine = new StateMachine();
         const session = opened(machine);

@@ -16,8 +16,8 @@ function applied(commands: readonly Command[], machine = new StateMachine()): St
 }
 
 describe('the state machine', () => {
-  it('gives the same results and state for the same commands', () => {
-    fc.assert(
+  it('gives the same results and state for the same commands', async () => {
+    await fc.assert(
       fc.property(randomCommands, (commands) => {
         const [one, other] = [new StateMachine(), new StateMachine()];
         for (const command of commands) {
@@ -29,8 +29,8 @@ describe('the state machine', () => {
     );
   });
 
-  it('continues from a snapshot as if it had not been restarted', () => {
-    fc.assert(
+  it('continues from a snapshot as if it had not been restarted', async () => {
+    await fc.assert(
       fc.property(randomCommands, fc.nat(60), (commands, cut) => {
         const straight = applied(commands.slice(0, cut));
         const restored = decodeSnapshot(text(straight));
@@ -43,8 +43,8 @@ describe('the state machine', () => {
     );
   });
 
-  it('has a hash that does not depend on earlier calls of hash', () => {
-    fc.assert(
+  it('has a hash that does not depend on earlier calls of hash', async () => {
+    await fc.assert(
       fc.property(fc.array(randomCommands, { maxLength: 6 }), (parts) => {
         const asked = new StateMachine();
         const hashes = parts.map((part) => applied(part, asked).hash());
@@ -129,7 +129,7 @@ describe('a snapshot', () => {
     expect(restored.hash()).toBe(machine.hash());
   });
 
-  it('is refused if any byte is changed, missing or added', () => {
+  it('is refused if any byte is changed, missing or added', async () => {
     const whole = text(
       applied([
         { op: 'write', key: 'a', value: 'some value' },
@@ -138,7 +138,7 @@ describe('a snapshot', () => {
     );
     // The digest itself follows, which JSON can spell in several ways.
     const digested = whole.lastIndexOf('{');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(digested - 1), fc.string({ maxLength: 2 }), (at, put) => {
         fc.pre(whole[at] !== put);
         expect(() => decodeSnapshot(whole.slice(0, at) + put + whole.slice(at + 1))).toThrow(TypeError);

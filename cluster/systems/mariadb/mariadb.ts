@@ -179,7 +179,7 @@ export async function query(socket: Socket, sql: string): Promise<readonly (read
   const rows: string[][] = [];
   for (let row = refuse(await receive(socket)); !isEnd(row); row = refuse(await receive(socket))) {
     const texts: string[] = [];
-    for (let at = 0; at < row.length; ) {
+    for (let at = 0; at < row.length;) {
       // A text of more than 250 bytes has its length in the next two.
       const isLong = row[at] === 0xfc;
       const length = isLong ? row.readUInt16LE(at + 1) : (row[at] ?? 0);

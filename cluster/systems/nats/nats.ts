@@ -66,7 +66,7 @@ export function nats(): Store<Connection> {
           (await request(connection, `logs.${key}`, String(value))).seq,
         async poll(connection, { key, value }) {
           const records: [number, number][] = [];
-          for (let seq = Math.max(1, value); records.length < maxRecords; ) {
+          for (let seq = Math.max(1, value); records.length < maxRecords;) {
             const next = await message(connection, 'logs', { seq, next_by_subj: `logs.${key}` });
             if (next === undefined) break;
             records.push([next.seq, Number(next.text)]);

@@ -115,7 +115,7 @@ done
 kill -9 "$sentinel"
 exit "$status"`;
 
-async function open(signal: AbortSignal, options: RedisOptions): Promise<Redis> {
+async function open(signal: AbortSignal, options: Omit<RedisOptions, 'replyMapping'>): Promise<Redis> {
   const { Redis: Client } = await import('ioredis');
   // A call must be a single attempt.
   const client = new Client({ ...options, lazyConnect: true, retryStrategy: () => null });

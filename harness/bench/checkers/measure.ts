@@ -122,7 +122,7 @@ async function measureChecker(checker: Checker, row: BenchRow, operations: numbe
 /** For this CPU time, because a busy machine runs little in the same time by the clock. */
 async function repeated<Result>(ms: number, run: () => Result | Promise<Result>): Promise<Result[]> {
   const results: Result[] = [];
-  for (const end = processorMs() + ms; results.length < RUNS || processorMs() < end; ) {
+  for (const end = processorMs() + ms; results.length < RUNS || processorMs() < end;) {
     results.push(await run());
   }
   return results;

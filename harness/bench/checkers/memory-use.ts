@@ -41,7 +41,7 @@ const MUCH_BYTES = 2 ** 20;
 
 /** Waits until freed memory has been returned to the system, which continues after a collection. */
 async function giveBack(): Promise<void> {
-  for (let held = Infinity; ; ) {
+  for (let held = Infinity; ;) {
     globalThis.gc?.({ type: 'major', execution: 'sync', flavor: 'last-resort' });
     await setTimeout(LOOK_MS);
     const now = process.memoryUsage.rss();

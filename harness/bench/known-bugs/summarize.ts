@@ -1,7 +1,6 @@
 // Sums up the campaigns of several seed ranges: the median CPU time to each bug, here and in a reference build.
 
 import { violationsOf } from '../../campaigns/fuzz/trial-line.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { Campaign } from './known-bugs.ts';
 import type { CampaignResult } from './run-campaign.ts';
 
@@ -54,7 +53,7 @@ export function campaignRows({
       ),
     ];
   });
-  const others = groupBy(
+  const others = Map.groupBy(
     own.flatMap((each) => each.others),
     (line) => violationsOf(line)[0]?.signature ?? 'harness failure',
   );

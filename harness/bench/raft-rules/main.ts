@@ -33,11 +33,7 @@ const campaign: Pick<Campaign, 'system' | 'bugs'> = {
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 type Outcome =
-  | 'found'
-  | 'never triggered'
-  | 'triggered and not seen'
-  | 'no violation'
-  | 'unexplained violation';
+  'found' | 'never triggered' | 'triggered and not seen' | 'no violation' | 'unexplained violation';
 
 interface Measurement {
   readonly outcome: Outcome;

@@ -31,7 +31,7 @@ export function previewOf({ bytes, size, mask }: Transfer | FileWrite, operation
 /** Chunks may be sent after their headers, so bytes that are nothing but whole chunks count too. */
 function withoutChunkLengths(body: string, isChunked: boolean): string {
   let [content, rest] = ['', body];
-  for (let head; (head = /^([\da-f]+)\r\n/i.exec(rest)); ) {
+  for (let head; (head = /^([\da-f]+)\r\n/i.exec(rest));) {
     const end = head[0].length + Number.parseInt(head[1] ?? '', 16);
     if (!isChunked && !rest.startsWith('\r\n', end)) return body;
     content += rest.slice(head[0].length, end);

@@ -1,7 +1,6 @@
 // Finds the requests and replies of an operation among the clients' traffic. Clients take no simulated time, so an operation
 // completes at the very moment at which its reply is read.
 
-import { groupBy } from '../../core/group-by.ts';
 import { clientMachine, type Transfer } from '../inspection/journal.ts';
 import { type ClientOperation, hasValue, mentionAt } from './client-operations.ts';
 import type { Traffic } from './traffic.ts';
@@ -100,7 +99,7 @@ export class ClientExchanges {
       .filter((event): event is Transfer => event.kind === 'send' || event.kind === 'receive')
       // A send at the moment of the completion is the next operation's.
       .filter(({ node, kind, time }) => node === clientMachine && (kind === 'receive' || time < to));
-    return [...groupBy(transfers, ({ connection }) => connection).values()].flatMap((all) => {
+    return [...Map.groupBy(transfers, ({ connection }) => connection).values()].flatMap((all) => {
       const first = all.findIndex(({ kind }) => kind === 'send');
       return first === -1 ? [] : [all.slice(first)];
     });

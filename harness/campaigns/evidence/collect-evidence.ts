@@ -4,7 +4,6 @@
 import { plural } from '../../../checkers/plural.ts';
 import { isClientMessage } from '../../../reports/model/cause/merged-steps.ts';
 import { capitalized } from '../../../reports/model/violation/describe-violation.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Evidence, type Frame, noEvidence, type Step } from '../../run-directory/explanation.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
@@ -137,7 +136,7 @@ function watchesFor(
 ): readonly Watch[] {
   const processOf = ({ node, process }: Pick<Call, 'node' | 'process'>): string => `${node}/${process}`;
   const periods = operations.flatMap(({ calls }) =>
-    [...groupBy(calls.keys(), processOf).values()].flatMap((inProcess): Watch[] => {
+    [...Map.groupBy(calls.keys(), processOf).values()].flatMap((inProcess): Watch[] => {
       const [first, last] = [inProcess[0], inProcess.findLast((call) => captured.includes(call))];
       const addresses = symbols.get(last?.program ?? -1)?.watched;
       return first && last && addresses

@@ -7,7 +7,6 @@ import { actionsCitedBy } from '../../../reports/model/violation/cited-actions.t
 import { momentText } from '../../../reports/text/time-text.ts';
 import { readLogs } from '../../check/read-watched-nodes.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { Evidence, LogExcerpt, Step } from '../../run-directory/explanation.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
@@ -143,7 +142,7 @@ async function logsAround(
 export function withoutRepeats<Line extends { readonly text: string }>(
   lines: readonly Line[],
 ): readonly Line[] {
-  const groups = groupBy(lines, ({ text }) => text.replaceAll(/\d[\d,. ]*/g, ''));
+  const groups = Map.groupBy(lines, ({ text }) => text.replaceAll(/\d[\d,. ]*/g, ''));
   return [...groups.values()]
     .flatMap((group) => group.slice(-1).map((last) => ({ last, count: group.length })))
     .sort((a, b) => lines.indexOf(a.last) - lines.indexOf(b.last))

@@ -12,7 +12,6 @@ import { distinctEvents } from '../../../checkers/excused-event.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
 import { hasSignature } from '../runner/attempt.ts';
@@ -127,7 +126,7 @@ function testsClause(runs: readonly TestOutcome[], { isRepetition, ended }: Gate
 
 /** For each row of the gate's list, the run that decides it. */
 export function listedOutcomes(runs: readonly TestOutcome[]): readonly TestOutcome[] {
-  return [...groupBy(runs, ({ testCase }) => rowIdOf(testCase)).values()].map(decidingRun);
+  return [...Map.groupBy(runs, ({ testCase }) => rowIdOf(testCase)).values()].map(decidingRun);
 }
 
 /** The worst of a test's runs. It is `not-run` only if all are. */

@@ -6,7 +6,6 @@ import { countsAgainstStore } from '../../../checkers/checklist.ts';
 import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { conclusions } from '../../core/exit-codes.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import {
   counterexampleName,
@@ -194,7 +193,7 @@ function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {
 export function onePerSignature(
   violations: readonly Violation[],
 ): readonly (Omit<Violation, 'key'> & { readonly signature: string })[] {
-  const groups = groupBy(violations, signatureOf);
+  const groups = Map.groupBy(violations, signatureOf);
   return [...groups.values()]
     .flatMap((group) => group.slice(0, 1))
     .map((first) => {

@@ -4,7 +4,6 @@ import * as v from 'valibot';
 import type { Conclusion } from '../../../checkers/checklist.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { levelOfGap, type Remark, remarkLevels } from '../../../checkers/remark.ts';
-import { groupBy } from '../../core/group-by.ts';
 
 export const omissionShape = v.object({
   level: v.picklist(remarkLevels),
@@ -47,7 +46,7 @@ export function omissionsByReason(
 }
 
 export function omissionRemarks(omissions: readonly Omission[], conclusion: Conclusion): readonly Remark[] {
-  return [...groupBy(omissions, ({ level }) => levelOfGap(level, conclusion))].flatMap(([level, group]) =>
+  return [...Map.groupBy(omissions, ({ level }) => levelOfGap(level, conclusion))].flatMap(([level, group]) =>
     omissionsByReason(group).map(({ what, why }) => ({ level, text: `Not checked: ${what} (${why})` })),
   );
 }

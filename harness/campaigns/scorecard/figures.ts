@@ -1,6 +1,5 @@
 // Groups the values from rounds or load phases into a plot's figures.
 
-import { groupBy } from '../../core/group-by.ts';
 import type { Figure, Round } from './scorecard.ts';
 
 /** A figure for each label, in the order in which the labels first occur. */
@@ -10,7 +9,7 @@ export function figuresOf<T>(
   valueOf: (item: T) => number | undefined,
 ): readonly Figure[] {
   const values = (group: readonly T[]) => group.flatMap((item) => valueOf(item) ?? []);
-  return [...groupBy(items, labelOf)].map(([label, group]) => ({ label, values: values(group) }));
+  return [...Map.groupBy(items, labelOf)].map(([label, group]) => ({ label, values: values(group) }));
 }
 
 /** A label shared by rounds that are similar enough to form one figure. */

@@ -159,15 +159,17 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
     reseeding: (atMs) => ({ ...config, reseed: [fromTime(atMs, atMs)] }),
   };
 
-  it.each(Object.entries(changes))('keeps its history before %s, and changes after', (_, change) =>
-    fc.assert(
-      fc.asyncProperty(fc.noBias(fc.integer({ min: 1_200, max: 3_500 })), async (atMs) => {
-        const varied = await run(change(atMs));
-        expect(before(varied, atMs)).toEqual(before(base, atMs));
-        expect(before(varied, timeLimitMs)).not.toEqual(before(base, timeLimitMs));
-      }),
-      { numRuns: isLong ? 20 : 1, endOnFailure: true },
-    ),
+  it.each(Object.entries(changes))(
+    'keeps its history before %s, and changes after',
+    async (_, change) =>
+      await fc.assert(
+        fc.property(fc.noBias(fc.integer({ min: 1_200, max: 3_500 })), async (atMs) => {
+          const varied = await run(change(atMs));
+          expect(before(varied, atMs)).toEqual(before(base, atMs));
+          expect(before(varied, timeLimitMs)).not.toEqual(before(base, timeLimitMs));
+        }),
+        { numRuns: isLong ? 20 : 1, endOnFailure: true },
+      ),
   );
 
   it('makes no calls on stopped clients until the final reads', async () => {

@@ -199,7 +199,7 @@ export class GoTable {
         if (byte < 0x80) return value;
       }
     };
-    for (let [value, end] = [-1, 0]; ; ) {
+    for (let [value, end] = [-1, 0]; ;) {
       const zigzag = readVarint();
       if (zigzag === 0 && end > 0) return -1;
       value += (zigzag >>> 1) ^ -(zigzag & 1);

@@ -2,7 +2,6 @@
 
 import { basename } from 'node:path';
 import { defined } from '../../core/defined.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { Frame } from '../../run-directory/explanation.ts';
 import type { Capture, FunctionEntry, Journal, Program } from '../inspection/journal.ts';
 import type { ElfFile } from './elf-file.ts';
@@ -47,7 +46,7 @@ async function resolveWithGdb(
   // Processes with the same libraries at the same addresses share a session.
   const mappingsOf = ({ capture }: Capture) =>
     journal.mappings.filter((mapping) => mapping.capture === capture);
-  const sessions = groupBy(
+  const sessions = Map.groupBy(
     events.filter((event) => event.kind === 'capture'),
     (capture) =>
       mappingsOf(capture)

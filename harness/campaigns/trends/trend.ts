@@ -3,7 +3,6 @@
 import { plural } from '../../../checkers/plural.ts';
 import { firstClauseOf } from '../../../reports/model/verdict/sentence-parts.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { withChanges } from '../../run-directory/provenance.ts';
 import { medianOf } from '../scorecard/measured-values.ts';
 import { type BaselineSpread, medianRange } from '../scorecard/spread.ts';
@@ -37,7 +36,7 @@ export interface Change {
 
 /** One trend per test, most recently run first. `runs` must be sorted newest first. */
 export function trendsOf(runs: readonly TestedRun[]): readonly Trend[] {
-  return [...groupBy(runs, testText)].map(([test, group]) => ({
+  return [...Map.groupBy(runs, testText)].map(([test, group]) => ({
     test,
     versions: versionsOf(group.toReversed()),
   }));
@@ -55,7 +54,7 @@ function testText({ workload, system, mutant, environment, faults, plan }: Teste
 }
 
 function versionsOf(runs: readonly TestedRun[]): readonly TestedVersion[] {
-  const versions = [...groupBy(runs, nameOf)].map(([name, group]) => {
+  const versions = [...Map.groupBy(runs, nameOf)].map(([name, group]) => {
     const { versions: known, startedAt } = group[0] as TestedRun;
     const date = Date.parse(known['commit date'] ?? startedAt);
     return { name, subject: known['commit subject'] ?? '', runs: group, date };

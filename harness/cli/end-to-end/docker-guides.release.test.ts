@@ -32,7 +32,7 @@ await describeDocker('the guides', (engine) => {
   }, installTimeoutMs);
 
   const withTestImages = (text: string) =>
-    text.replaceAll('node:22', nodeImage).replaceAll('my-store:1.4', tag);
+    text.replaceAll('node:26', nodeImage).replaceAll('my-store:1.4', tag);
 
   /** Follows this section, and returns the exit code of each command. */
   async function follow(link: (typeof dockerSections)[number]): Promise<unknown[]> {

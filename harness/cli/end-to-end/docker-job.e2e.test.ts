@@ -170,7 +170,7 @@ await describeDocker('a run in Docker from the command line', (engine) => {
 
 /** While another test makes a network, the engine deletes its jumps and inserts them again, so a single listing may lack one. */
 async function foreignRules(): Promise<string[]> {
-  for (let earlier = await listForeignRules(); ; ) {
+  for (let earlier = await listForeignRules(); ;) {
     await sleep(1_000);
     const rules = await listForeignRules();
     if (isDeepStrictEqual(rules, earlier)) return rules;

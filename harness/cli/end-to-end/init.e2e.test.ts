@@ -116,10 +116,14 @@ it('the TypeScript adapters compile in strict mode', { timeout: 300_000 }, async
   }
   const flags = '--noEmit --strict --noUncheckedIndexedAccess --skipLibCheck --module nodenext --types node';
   const files = objects.map((object) => `${object}/store.mts`);
-  const tsc = await execa('node', ['node_modules/typescript/bin/tsc', ...flags.split(' '), ...files], {
-    cwd: place.path,
-    reject: false,
-  });
+  const tsc = await execa(
+    'node',
+    ['node_modules/@typescript/native/bin/tsc', ...flags.split(' '), ...files],
+    {
+      cwd: place.path,
+      reject: false,
+    },
+  );
   expect([tsc.stdout, tsc.exitCode]).toEqual(['', 0]);
 });
 

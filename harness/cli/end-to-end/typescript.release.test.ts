@@ -1,5 +1,3 @@
-// `.ci/run` also runs this on newer versions of Node.js, which have other module hooks and strip types themselves.
-
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
@@ -54,7 +52,7 @@ async function test(file: string, flags: string) {
   return { exitCode, output: stdout + stderr };
 }
 
-it('loads all of TypeScript without the compiler of the project, and runs an unused import if Node.js itself would', async () => {
+it('loads all of TypeScript without the compiler of the project, and runs an unused import as Node.js itself would', async () => {
   await write({
     'lib/effect.ts': "console.log('the effect ran');\nexport const unused = 1;",
     'adapter.ts': `import { unused } from './lib/effect.ts';\nimport { Only } from 'only-types';\n${adapter('./lib/name')}`,
@@ -62,7 +60,7 @@ it('loads all of TypeScript without the compiler of the project, and runs an unu
   const { exitCode, output } = await test('adapter.ts', briefly);
   expect(output).toContain('typed-cjs-STORE');
   expect(output).not.toContain('Warning');
-  expect(output.includes('the effect ran')).toBe(Boolean(Reflect.get(process.features, 'typescript')));
+  expect(output).toContain('the effect ran');
   expect(exitCode).toBe(exitCodes.valid);
 });
 

@@ -1,6 +1,5 @@
 // The rule for a node's position: one that kept up before the faults must reach what was committed at the last heal.
 
-import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { LogPositions, NodePosition } from './positions.ts';
 
@@ -27,7 +26,7 @@ export interface Lag {
 }
 
 export function lagsIn(log: LogPositions, { warmUpEndsAt, healedAt }: FaultTimes): readonly Lag[] {
-  const byNode = groupBy(log, ({ node }) => node);
+  const byNode = Map.groupBy(log, ({ node }) => node);
   const lastPositions = [...byNode.values()].flatMap((own) => own.slice(-1));
   const committed = maxCommitted(log, healedAt);
   // A failover may have discarded entries, which the workload's checker judges.
@@ -60,7 +59,7 @@ export function showsFollowers(logs: readonly LogPositions[]): boolean {
 
 /** The nodes that have shown a position, but only before that time. */
 export function nodesUnshownSince(logs: readonly LogPositions[], since: number): readonly string[] {
-  const byNode = groupBy(logs.flat(), ({ node }) => node);
+  const byNode = Map.groupBy(logs.flat(), ({ node }) => node);
   return [...byNode].filter(([, own]) => own.every(({ time }) => time < since)).map(([node]) => node);
 }
 

@@ -3,7 +3,6 @@
 import { type AppendReply, endOf, type RaftEvent } from '../../../checkers/raft/events.ts';
 import { is, type MessageStep, type Step } from '../../../checkers/raft/steps.ts';
 import { type Visitor, walk } from '../../../checkers/raft/walk.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { StatusSample } from '../../facts/status-lines.ts';
 import { isLeader } from '../../verdict/status/invariants.ts';
 
@@ -27,7 +26,7 @@ function showsSharedLog(sample: StatusSample): boolean {
 
 export function positionsInStatus(samples: readonly StatusSample[]): readonly LogPositions[] {
   const logs: LogPositions[] = [];
-  for (const group of groupBy(samples, (sample) => sample.group).values()) {
+  for (const group of Map.groupBy(samples, (sample) => sample.group).values()) {
     if (!group.some(showsSharedLog)) continue;
     // Some entries are never applied, so the two indexes are not compared with each other.
     const field = group.some(({ appliedIndex }) => appliedIndex !== undefined)

@@ -65,7 +65,7 @@ export class UncaughtErrors implements Disposable {
   constructor(hasUserCode: boolean) {
     this.#hasUserCode = hasUserCode;
     this.#replaced = events.flatMap((event) =>
-      (process.rawListeners(event) as Listener[])
+      (process.rawListeners(event as string) as Listener[])
         .filter((listener) => !handlers.has(listener))
         .map((listener) => [event, listener] as const),
     );

@@ -18,12 +18,16 @@ export interface ProjectLoader {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-/** Its byte is 1 once another loader has compiled a user's file. It is shared, because module hooks may run in another thread. */
-export const loaderMark: Uint8Array = new Uint8Array(new SharedArrayBuffer(1));
+let hasCompiled = false;
+
+/** Records that another loader has compiled a user's file. */
+export function noteProjectLoader(): void {
+  hasCompiled = true;
+}
 
 /** Empty until a loader has compiled a file, so that a debugger or a tracing agent alone stays in this process. */
 export function projectLoader(): ProjectLoader {
-  if (loaderMark[0] === 0) return { inherited: [], fromCommandLine: [], variables: {} };
+  if (!hasCompiled) return { inherited: [], fromCommandLine: [], variables: {} };
   const names = Object.keys(process.env).filter((name) => /^(?:TSX|TS_NODE|SWC_NODE)_/.test(name));
   return {
     inherited: parsePreloads(splitNodeOptions(process.env['NODE_OPTIONS'] ?? ''), process.cwd()),

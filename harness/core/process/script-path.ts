@@ -1,5 +1,5 @@
 // Finds the compiled file for one of Faultline's scripts. Tests that run from the sources start the
-// compiled scripts too, since Node 20 cannot run TypeScript.
+// compiled scripts too, as users do.
 
 import { fileURLToPath } from 'node:url';
 

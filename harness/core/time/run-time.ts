@@ -25,21 +25,10 @@ export const realTime: RunTime = {
   ...realTimer(),
   timers: realTimers,
   wallMs: () => Date.now(),
-  timeout: timeoutSignal,
+  timeout: (ms) => AbortSignal.timeout(ms),
   drive: (work) => work(),
   measureLag: measureEventLoopLag,
 };
-
-/**
- * Aborts after this many milliseconds, without keeping the process alive. `AbortSignal.timeout` does not work within
- * `AbortSignal.any`: Node 20 lets it be garbage-collected there, and the timeout never fires.
- */
-export function timeoutSignal(ms: number): AbortSignal {
-  const controller = new AbortController();
-  const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
-  setTimeout(() => controller.abort(reason), ms).unref();
-  return controller.signal;
-}
 
 /** A clock that shares this time and starts at 0 now, or at the start of the current tick. */
 export function clockFromNow(time: Pick<RunTime, 'now'> & Partial<Pick<RunTime, 'timers'>>): {

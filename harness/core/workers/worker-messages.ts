@@ -8,13 +8,14 @@ export interface ToWorker<Task> {
 
 /** The `worker` member distinguishes these from messages that user code may send. */
 export type FromWorker<Result> =
-  | { readonly worker: 'ready' }
-  | { readonly worker: 'note'; readonly text: string }
-  | Reply<Result>;
+  { readonly worker: 'ready' } | { readonly worker: 'note'; readonly text: string } | Reply<Result>;
 
 export type Reply<Result> =
   | { readonly worker: 'done'; readonly result: Result; readonly isLast: boolean }
   | { readonly worker: 'threw'; readonly stack: string; readonly errno: SystemError };
 
 /** What tells a failed system call, as on a full disk, from a bug. */
-type SystemError = Pick<NodeJS.ErrnoException, 'code' | 'path'>;
+interface SystemError {
+  readonly code?: string | undefined;
+  readonly path?: string | undefined;
+}

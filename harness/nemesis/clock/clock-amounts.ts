@@ -4,7 +4,6 @@
 import * as v from 'valibot';
 import type { Evidence, NodeEvidence } from '../../../checkers/faults/fault-record.ts';
 import type { Json } from '../../../checkers/json.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { Random } from '../../core/random.ts';
 import { targetSchema } from '../targets.ts';
 
@@ -76,7 +75,7 @@ export function appliedAmounts({ targets = [], nodes = {} }: Evidence): readonly
     const amount = amountOf(nodes[node] ?? {});
     return amount === undefined ? [] : { node, amount };
   });
-  const groups = groupBy(skewed, ({ amount }) => JSON.stringify(amount));
+  const groups = Map.groupBy(skewed, ({ amount }) => JSON.stringify(amount));
   return [...groups.values()].map((group) => ({
     targets: group.map(({ node }) => node),
     ...group[0]?.amount,

@@ -35,8 +35,8 @@ describe('grudges, as literal examples', () => {
 });
 
 describe('grudges, as properties for 3, 4, 5 and 7 nodes', () => {
-  it('halves: each node hears exactly its own half, and the halves differ by at most one node', () => {
-    fc.assert(
+  it('halves: each node hears exactly its own half, and the halves differ by at most one node', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(), (n, seed) => {
         const nodes = names(n);
         const grudge = halves(Stream.of(seed).source().shuffle(nodes));
@@ -48,8 +48,8 @@ describe('grudges, as properties for 3, 4, 5 and 7 nodes', () => {
     );
   });
 
-  it('isolateOne: it hears only itself, and the others hear all but it', () => {
-    fc.assert(
+  it('isolateOne: it hears only itself, and the others hear all but it', async () => {
+    await fc.assert(
       fc.property(shuffled, (nodes) => {
         const alone = nodes[0] as string;
         const grudge = isolateOne(nodes, alone);
@@ -59,8 +59,8 @@ describe('grudges, as properties for 3, 4, 5 and 7 nodes', () => {
     );
   });
 
-  it('majoritiesRing: each node hears a different majority, and links are symmetric', () => {
-    fc.assert(
+  it('majoritiesRing: each node hears a different majority, and links are symmetric', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 4, max: 16 }), fc.nat(), (n, seed) => {
         const nodes = Stream.of(seed).source().shuffle(names(n));
         const grudge = majoritiesRing(nodes);
@@ -75,8 +75,8 @@ describe('grudges, as properties for 3, 4, 5 and 7 nodes', () => {
     );
   });
 
-  it('bridge: one node hears all, and without it there are two separate groups', () => {
-    fc.assert(
+  it('bridge: one node hears all, and without it there are two separate groups', async () => {
+    await fc.assert(
       fc.property(shuffled, (nodes) => {
         const grudge = bridge(nodes);
         const middles = nodes.filter((node) => hears(nodes, grudge, node).length === nodes.length);
@@ -89,8 +89,8 @@ describe('grudges, as properties for 3, 4, 5 and 7 nodes', () => {
     );
   });
 
-  it('oneWay: deaf and mute are the reverse of each other', () => {
-    fc.assert(
+  it('oneWay: deaf and mute are the reverse of each other', async () => {
+    await fc.assert(
       fc.property(shuffled, fc.nat(), (nodes, k) => {
         const set = nodes.slice(0, 1 + (k % (nodes.length - 1)));
         const deaf = oneWay(nodes, set, 'deaf');

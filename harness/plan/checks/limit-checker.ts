@@ -40,10 +40,7 @@ function watchChecker(
   deadline: number,
   late: CheckResult,
 ): Disposable & { readonly gaveUp: Promise<CheckResult> } {
-  let giveUp: (result: CheckResult) => void;
-  const gaveUp = new Promise<CheckResult>((resolve) => {
-    giveUp = resolve;
-  });
+  const { promise: gaveUp, resolve: giveUp } = Promise.withResolvers<CheckResult>();
   const wait = awaiting(what, () =>
     giveUp({ validity: 'unknown', summary: `${what} returned a promise that never settles` }),
   );

@@ -5,12 +5,7 @@ import type { ValueType } from './value-types.ts';
 
 /** The sections of `faultline test --help-all`. */
 export type SettingGroup =
-  | 'Cluster'
-  | 'Running cluster'
-  | 'Clients'
-  | 'Faults'
-  | 'Reruns'
-  | 'Checking and output';
+  'Cluster' | 'Running cluster' | 'Clients' | 'Faults' | 'Reruns' | 'Checking and output';
 
 /** A value that a flag or a member of a config can give. */
 export interface Option {

@@ -1,5 +1,5 @@
 // Turns one TypeScript file into JavaScript, with the copy of the compiler that the build puts into the package.
-// Libraries that only strip types leave `using` and decorators in place, which not every supported Node.js can run.
+// Node.js itself only strips types, so it cannot run enums, parameter properties or decorators.
 
 import { createRequire } from 'node:module';
 import type TypeScript from 'typescript';
@@ -11,8 +11,6 @@ export interface Transpiled {
   readonly source: string;
 }
 
-const stripsTypes = Boolean((process.features as { typescript?: unknown }).typescript);
-
 /** Throws SyntaxError, whose stack begins with `path:line`. */
 export function transpile(path: string, text: string): Transpiled {
   const ts = createRequire(import.meta.url)(scriptPath('vendor/typescript.cjs')) as typeof TypeScript;
@@ -20,11 +18,11 @@ export function transpile(path: string, text: string): Transpiled {
     fileName: path,
     compilerOptions: {
       module: ts.ModuleKind.Preserve,
-      target: ts.ScriptTarget.ES2022,
+      target: ts.ScriptTarget.ES2025,
       inlineSourceMap: true,
     },
     reportDiagnostics: true,
-    transformers: { before: stripsTypes ? [keepImportEffects(ts, path)] : [] },
+    transformers: { before: [keepImportEffects(ts, path)] },
   });
   const [diagnostic] = diagnostics;
   if (diagnostic !== undefined) {
@@ -41,7 +39,7 @@ export function transpile(path: string, text: string): Transpiled {
   return { format: isCommonJs ? 'commonjs' : 'module', source };
 }
 
-/** The compiler removes an import that no value uses. Where Node.js strips types itself, it loads that module, and files rely on it. */
+/** The compiler removes an import that no value uses. Node.js itself would load that module, and files rely on it. */
 function keepImportEffects(
   ts: typeof TypeScript,
   path: string,

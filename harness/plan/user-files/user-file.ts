@@ -2,16 +2,14 @@
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
+import { registerHooks } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { placesOf } from '../../core/error-place.ts';
 import { errorText } from '../../core/error-text.ts';
 import { UsageError } from '../../core/errors.ts';
 import { awaiting } from '../../core/process/exit-guard.ts';
-import { loaderMark } from '../../core/process/project-loader.ts';
-import { scriptPath } from '../../core/process/script-path.ts';
 import { addSecrets } from '../../core/secrets/known-secrets.ts';
-import { installHooks } from './module-hooks.ts';
 import { secretsOfModule } from './module-secrets.ts';
 import { provideFaultline } from './provide-faultline.ts';
 import { isTypeScript, load, resolve as resolveTypeScript } from './typescript-hooks.ts';
@@ -66,11 +64,7 @@ function importInTime(url: string): Promise<{ readonly default?: unknown }> {
 /** Only when it is needed, because hooks slow down every import. */
 function enableTypeScript(): void {
   if (loadsTypeScript) return;
-  installHooks(
-    { resolve: resolveTypeScript, load },
-    pathToFileURL(scriptPath('harness/plan/user-files/typescript-hooks.ts')),
-    loaderMark,
-  );
+  registerHooks({ resolve: resolveTypeScript, load });
   process.setSourceMapsEnabled(true);
   loadsTypeScript = true;
 }

@@ -54,10 +54,7 @@ describe('an example of the last release', () => {
 });
 
 /** Replaces the example's images with ones that need no registry, and that no user of this machine has. */
-async function withTestImages(
-  example: Example,
-  { skip, onTestFinished }: TestContext,
-): Promise<Example> {
+async function withTestImages(example: Example, { skip, onTestFinished }: TestContext): Promise<Example> {
   const engine = await dockerOrSkip();
   if ('reason' in engine) return skip(engine.reason);
   if ('compose.yaml' in example.files && (await lacksCompose(example.source)))
@@ -68,6 +65,8 @@ async function withTestImages(
     await execa('docker', ['image', 'rm', tag], { reject: false });
   });
   return JSON.parse(
-    JSON.stringify(example).replaceAll('node:22', name).replaceAll('my-store:1.4', tag),
+    JSON.stringify(example)
+      .replaceAll(/node:\d+/g, name)
+      .replaceAll('my-store:1.4', tag),
   ) as Example;
 }

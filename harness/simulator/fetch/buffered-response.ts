@@ -94,6 +94,10 @@ export class BufferedResponse {
     return decoder.decode(await this.#read());
   }
 
+  textStream(): ReadableStream<string> {
+    return this.#asStreamed().textStream();
+  }
+
   async json(): Promise<unknown> {
     return JSON.parse(decoder.decode(await this.#read()));
   }
@@ -136,7 +140,7 @@ export class BufferedResponse {
   #asStreamed(): Response {
     if (this.#streamed !== undefined) return this.#streamed;
     const body = this.#body;
-    const received = new ReadableStream<Uint8Array>({
+    const received = new ReadableStream<Uint8Array<ArrayBuffer>>({
       async pull(controller) {
         const bytes = await body.next();
         if (bytes === undefined) controller.close();

@@ -147,6 +147,7 @@ describe('lightFetch', () => {
   it.each<[string, (reply: Response) => Promise<unknown>]>([
     ['json', (reply) => reply.json()],
     ['arrayBuffer', async (reply) => [...new Uint8Array(await reply.arrayBuffer())]],
+    ['textStream', async (reply) => (await Array.fromAsync(reply.textStream())).join('')],
     ['blob', async (reply) => (await reply.blob()).text()],
     ['clone', async (reply) => [await reply.clone().text(), reply.bodyUsed, await reply.text()]],
     ['a second read', async (reply) => [await reply.text(), await reply.text().catch(({ name }) => name)]],

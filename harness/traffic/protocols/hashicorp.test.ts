@@ -49,7 +49,7 @@ test('a reply with an error grants nothing', () => {
   ]);
 });
 
-test('a member of any type may be added to a request', () => {
+test('a member of any type may be added to a request', async () => {
   const key = fc.stringMatching(/^[a-z]{1,40}$/);
   const values = [
     fc.string({ size: 'large' }),
@@ -60,7 +60,7 @@ test('a member of any type may be added to a request', () => {
     fc.date({ noInvalidDate: true }),
     fc.boolean(),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.anything({ key, values, maxKeys: 20, maxDepth: 2 }), (Added) => {
       const request = caller(`\x01${packed({ Addr: 'a', Added, Term: 4 })}`);
       expect(messagesOf([request, request])).toMatchObject([{ term: 4 }, { term: 4 }]);

@@ -5,7 +5,6 @@ import { actions, stepSignature } from '../../../checkers/actions/steps.ts';
 import { type CheckResult, join } from '../../../checkers/checker.ts';
 import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { BrokenCheck } from '../../facts/recorded-facts.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { asOneCheck, type Judgement, resultsOf } from '../judgement.ts';
@@ -29,7 +28,7 @@ export function wrongResultsOf(
   const found = Object.entries(parts)
     .flatMap(([check, part]) => (healthChecks.includes(check) ? [] : violationsIn(check, part)))
     .filter(({ rule = '' }) => !late.includes(rule));
-  return [...groupBy(found, nameOf).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy(found, nameOf).values()].flatMap((same) => same.slice(0, 1));
 }
 
 const nameOf = ({ check, rule = '' }: BrokenCheck): string => `${check} ${rule}`;
@@ -54,7 +53,7 @@ export function judgeControl({ control }: JudgedRun, own: readonly Judgement[]):
   if (control?.wrongResults === undefined) return [];
   const known = violationsIn('', join(resultsOf(own))).map(nameOf);
   const fresh = control.wrongResults.filter((each) => !known.includes(nameOf(each)));
-  const parts = [...groupBy(fresh, ({ check }) => check)].map(([check, found]): [string, CheckResult] => {
+  const parts = [...Map.groupBy(fresh, ({ check }) => check)].map(([check, found]): [string, CheckResult] => {
     const violations = found.map(({ rule = check, sentence }) => ({
       name: rule,
       sentence: `in the control run without faults (see ${controlDirectory}/report.html in this run's directory): ${sentence}`,

@@ -6,7 +6,6 @@ import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { defined } from '../../core/defined.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
@@ -59,7 +58,7 @@ function findUnreadable({ timeline }: JudgedRun): readonly Unreadable[] {
   // A node may own only some keys, and then refuses the others before any fault too.
   const warmUp = readsFrom(history, 0, Math.min(timeline.baselineEnd, from));
   const selective = new Set(warmUp.filter((read) => !isAnswered(read)).map(([{ node }]) => node));
-  return [...groupBy(finalReads.filter(isAnswered), ([{ node }]) => node)].flatMap(([node, answered]) => {
+  return [...Map.groupBy(finalReads.filter(isAnswered), ([{ node }]) => node)].flatMap(([node, answered]) => {
     const failures = selective.has(node) ? new Map<string, Op[]>() : unreadableKeys(history, from, node);
     const [lastAnswered] = answered.at(-1) ?? [];
     return failures.size > 0 && lastAnswered !== undefined ? { failures, lastAnswered } : [];

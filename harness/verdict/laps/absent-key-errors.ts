@@ -2,7 +2,6 @@
 
 import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { adds, type PlannedAdditions } from '../../facts/additions.ts';
 import { errorKind, errorOf, isAnswer, isReply } from './call-errors.ts';
 
@@ -28,9 +27,9 @@ export function findAbsentKeyErrors(
   const onAbsentKeys = changes
     .filter(({ op, key }) => op.f !== 'write' && key === 'absent')
     .map(({ op }) => op);
-  return [...groupBy(onAbsentKeys, ({ f }) => f)].flatMap(([f, calls]) => {
+  return [...Map.groupBy(onAbsentKeys, ({ f }) => f)].flatMap(([f, calls]) => {
     if (calls.some(isAnswer)) return [];
-    return [...groupBy(calls.filter(isReply), errorKind)]
+    return [...Map.groupBy(calls.filter(isReply), errorKind)]
       .filter(([kind]) => !otherKinds.has(kind))
       .map(([kind, own]) => ({ f, kind, example: errorOf(own[0] as Op), count: own.length }));
   });

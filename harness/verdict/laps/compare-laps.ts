@@ -2,7 +2,6 @@
 // frequent.
 
 import { actions } from '../../../checkers/actions/steps.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { adds } from '../../facts/additions.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import { hasAnswers } from '../../facts/tally.ts';
@@ -89,7 +88,7 @@ function awaitsCalls(
 ): boolean {
   const made = new Set(healed.map(serviceOf));
   const served = before.filter((op) => isCompared(op) && isAnswer(op));
-  for (const [service, own] of groupBy(served, serviceOf)) {
+  for (const [service, own] of Map.groupBy(served, serviceOf)) {
     const usualInterval = before.length / own.length;
     if (!made.has(service) && healed.length < maxIntervals * usualInterval) return true;
   }

@@ -1,6 +1,5 @@
 // What the comparison of laps looks at.
 
-import { groupBy } from '../../core/group-by.ts';
 import {
   type CountedCall,
   type Service,
@@ -35,7 +34,7 @@ export interface LapSeries extends WarmUp {
 }
 
 export function warmUpOf(calls: readonly CountedCall[]): WarmUp {
-  const byKind = [...groupBy(calls, ({ call }) => call)];
+  const byKind = [...Map.groupBy(calls, ({ call }) => call)];
   const usual = tallyOfWarmUp(calls);
   const isServed = (call: Service): boolean => usual.some((service) => isSameService(service, call));
   const lap = calls.filter(({ isInLap }) => isInLap);

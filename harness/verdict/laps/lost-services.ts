@@ -2,7 +2,6 @@
 
 import type { LostService } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import { type Service, serviceKey } from '../../facts/tally.ts';
 import type { Lap } from '../timeline.ts';
@@ -33,7 +32,7 @@ export function lossesOf(
     const { op, node } = errorsOf(service).at(-1) as ReadCall;
     return silentService({ ...op, node }, sample, plan);
   });
-  for (const [kind, ofError] of groupBy(rises, ({ error }) => error)) {
+  for (const [kind, ofError] of Map.groupBy(rises, ({ error }) => error)) {
     const blamed = new Map(ofError.flatMap(blamedFor).map((service) => [serviceKey(service), service]));
     for (const service of blamed.values()) {
       const errors = errorsOf(service).filter(({ op }) => op.index >= sample.from);

@@ -1,6 +1,5 @@
 // Reads the warm-up and the closing laps from a run's history, as they are counted.
 
-import { groupBy } from '../../core/group-by.ts';
 import { clientNodes } from '../../core/roles.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import {
@@ -39,7 +38,7 @@ export function countedCallsOf(
   timeline: Timeline,
 ): readonly ReadCall[] {
   const calls = readCalls(ops, plan, timeline);
-  const byError = groupBy(calls, ({ error }) => error);
+  const byError = Map.groupBy(calls, ({ error }) => error);
   return calls.map((each) =>
     each.error !== undefined && byError.get(each.error)?.length === 1
       ? { ...each, error: 'various errors' }
@@ -77,7 +76,7 @@ export function seriesUpTo(
   return (plan.roles?.map((role) => role.clientNodes) ?? [clientNodes(plan)]).map((nodes) => {
     const own = calls.filter(({ node }) => nodes.includes(node));
     const healed = own.filter(({ node, op }) => op.index >= baselineEnd && !lap.gone.includes(node));
-    const byLap = groupBy(healed, ({ op }) => starts.findLastIndex((start) => start <= op.index));
+    const byLap = Map.groupBy(healed, ({ op }) => starts.findLastIndex((start) => start <= op.index));
     const lastBefore = new Map(byLap.get(-1)?.map((each) => [serviceKey(each), each]));
     return {
       ...warmUpOf(own.filter(({ op }) => op.index < baselineEnd)),

@@ -1,7 +1,6 @@
 // Finds the nodes that an operator would restart, because the store has stayed read-only since their disks were full.
 
 import type { NodeName } from '../../core/environment.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import type { Lap, Timeline } from '../timeline.ts';
 import { errorKind, isAnswer, isReply } from './call-errors.ts';
@@ -22,6 +21,6 @@ export function readOnlyNodes(lap: Lap, plan: JudgedPlan, timeline: Timeline): r
     const servesReads = calls.some((op) => op.type === 'ok' && !writes.includes(op));
     return servesReads && writes.some(isNewRefusal) && writes.every(({ type }) => type !== 'ok');
   };
-  const byNode = groupBy(callsBetween(timeline.history, plan, lap.from, lap.to), ({ node }) => node);
+  const byNode = Map.groupBy(callsBetween(timeline.history, plan, lap.from, lap.to), ({ node }) => node);
   return [...byNode.values()].some(isReadOnly) ? [...new Set(filled)] : [];
 }

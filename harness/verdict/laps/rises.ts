@@ -1,6 +1,5 @@
 // Finds the errors that serving nodes may get more often than they do without faults. Pure.
 
-import { groupBy } from '../../core/group-by.ts';
 import {
   hasAnswers,
   pooled,
@@ -98,7 +97,7 @@ export function answerFor(rise: Omit<Rise, 'isProven'>, undisturbed: Tally): Ans
   const answer = compareShares(share, shareOf(usual, error), comparisons);
   if (answer !== 'worse' || new Set(services.map(({ node }) => node)).size > 1) return answer;
   // One node may always get most of the errors, as a leader does, and it need not be the same one.
-  const byNode = [...groupBy(usual, ({ node }) => node).values()];
+  const byNode = [...Map.groupBy(usual, ({ node }) => node).values()];
   const standsOut = (own: Tally): boolean => {
     const others = usual.filter((each) => !own.includes(each));
     return compareShares(shareOf(own, error), shareOf(others, error), 1) !== 'same';

@@ -1,7 +1,6 @@
 // Finds the services that answer nothing. As many nodes as served a kind of call in the warm-up must serve it again, so a new leader or a
 // standby may take over. Pure.
 
-import { groupBy } from '../../core/group-by.ts';
 import { hasAnswers, type Service, serviceKey, shareOf, type Tally } from '../../facts/tally.ts';
 import { compareShares } from './compare-shares.ts';
 import { isSameService, type LapSeries } from './lap-series.ts';
@@ -28,7 +27,7 @@ export function silencesOf(
   usualErrors: readonly string[],
 ): Silences {
   const tallies = [lead, ...laps];
-  const services = [...groupBy(tallies.flat(), serviceKey).values()];
+  const services = [...Map.groupBy(tallies.flat(), serviceKey).values()];
   const nodeCount = new Set(services.map(([first]) => first?.node)).size;
   const spareFor = (call: string): number => Math.max(0, nodeCount - (serving.get(call)?.length ?? 0));
   const unreplaced = (some: readonly Silence[]): readonly Silence[] =>

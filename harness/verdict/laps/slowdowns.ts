@@ -1,7 +1,6 @@
 // Finds the kinds of calls that a closing lap answers far more slowly than the warm-up did.
 
 import { quantiles } from '../../../checkers/quantiles.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { Control } from '../../facts/recorded-facts.ts';
 import { isAnswer } from './call-errors.ts';
@@ -20,9 +19,9 @@ export type Slowdown = {
 };
 
 export function slowdownsOf(before: readonly Ended[], lap: readonly Ended[]): readonly Slowdown[] {
-  const usual = groupBy(before.filter(isAnswer), kindOfCall);
+  const usual = Map.groupBy(before.filter(isAnswer), kindOfCall);
   const slowdowns: Slowdown[] = [];
-  for (const [kind, calls] of groupBy(lap.filter(isAnswer), kindOfCall)) {
+  for (const [kind, calls] of Map.groupBy(lap.filter(isAnswer), kindOfCall)) {
     const [usualMs, slowest] = [slowestNode(usual.get(kind) ?? [])?.ms, slowestNode(calls)];
     if (usualMs === undefined || slowest === undefined || !isFarSlower(slowest.ms, usualMs)) continue;
     const { f } = calls[0] as Ended;
@@ -33,7 +32,7 @@ export function slowdownsOf(before: readonly Ended[], lap: readonly Ended[]): re
 
 /** By its median latency. */
 function slowestNode(calls: readonly Ended[]): Pick<Slowdown, 'node' | 'ms'> | undefined {
-  const medians = [...groupBy(calls, ({ node }) => node)].map(([node, own]) => {
+  const medians = [...Map.groupBy(calls, ({ node }) => node)].map(([node, own]) => {
     const times = own.map(({ nanos }) => nanos / nanosPerMs);
     const [ms = 0] = quantiles(times, [0.5]);
     return { node, ms };

@@ -10,7 +10,6 @@ import type { Op } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { AcknowledgedWrites } from '../../../checkers/transactions/missing-writes.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
 import { kindWithStaleReads } from '../checks/stale-replicas.ts';
 import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
@@ -76,7 +75,7 @@ function* laggingIn({ from, to }: Pause, history: History, kind: DataKind) {
   }
   const isLate = ({ index }: Op): boolean =>
     history.time(history.partner(index)) > history.time(from) + graceNanos;
-  for (const [node, own] of groupBy(reads, (op) => op.node)) {
+  for (const [node, own] of Map.groupBy(reads, (op) => op.node)) {
     const times = writes.missingFrom(own, { isFinal: isLate }).flatMap(({ read }) => read?.reader.time ?? []);
     if (node !== undefined && times.length > 0) yield { node, missing: times.length, readAt: maxOf(times) };
   }

@@ -9,7 +9,6 @@ import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { RaftRuleName } from '../../../checkers/raft/rule-names.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { unshownReplication } from '../excuses/listed-excuses.ts';
 import { idleNodes } from './idle-nodes.ts';
@@ -86,7 +85,7 @@ function* readValues(history: History): Generator<{ readonly read: Op; readonly 
     else if (type === 'ok') reads.push(index);
   }
   // The value of a `cas` ends with what it writes.
-  const byValue = groupBy(writes, (op) =>
+  const byValue = Map.groupBy(writes, (op) =>
     idOf(op, elementsOf(history.value(history.partner(op.index))).at(-1)),
   );
   for (const index of reads) {

@@ -3,7 +3,6 @@
 import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { UncheckedFollower } from '../../facts/recorded-facts.ts';
 import { nodeGoal } from '../checks/recovery.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
@@ -24,7 +23,7 @@ export function uncheckedFollowers(
   );
   const unrecorded = open.filter(({ cutOffReason }) => cutOffReason !== undefined);
   const items = open.filter((each) => !unrecorded.includes(each)).map(itemOf);
-  const events = [...groupBy(unrecorded, reasonOf)].flatMap(([reason, followers]) => {
+  const events = [...Map.groupBy(unrecorded, reasonOf)].flatMap(([reason, followers]) => {
     const nodes = run.plan.nodes.filter((name) => followers.some(({ node }) => node === name));
     const subject = `whether ${list(nodes)} caught up after the last heal`;
     return excusedEvent(subject, `nothing shows ${subject}`, { ...uncheckedFollower, reason });

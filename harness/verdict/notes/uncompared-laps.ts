@@ -2,7 +2,6 @@
 
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { crashedReason } from '../../facts/lap-size.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { recurringExits } from '../excuses/listed-excuses.ts';
@@ -31,7 +30,7 @@ export function uncomparedLaps({ plan, timeline }: JudgedRun): readonly ExcusedE
 
 /** The most frequent error comes first. */
 function quoteErrors(failed: readonly Ended[]): string {
-  const kinds = [...groupBy(failed, errorKind).values()].sort((a, b) => b.length - a.length);
+  const kinds = [...Map.groupBy(failed, errorKind).values()].sort((a, b) => b.length - a.length);
   const quoted = kinds.slice(0, maxQuotedErrors).flatMap(([example]) => (example ? [errorOf(example)] : []));
   const others = kinds.length - quoted.length;
   return [...quoted, ...(others > 0 ? [plural(others, 'other error')] : [])].join('; ');

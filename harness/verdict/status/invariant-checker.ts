@@ -5,7 +5,6 @@ import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { membershipCalls } from '../../facts/membership-calls.ts';
 import { isSample, type StatusLine } from '../../facts/status-lines.ts';
 import { damagedNodes } from './damaged-nodes.ts';
@@ -31,7 +30,7 @@ export function invariantChecker(
       const samples = lines.filter(isSample);
       const changes = membershipChanges(history);
       const members = memberComparisons(history);
-      const broken = [...groupBy(samples, ({ group }) => group).values()]
+      const broken = [...Map.groupBy(samples, ({ group }) => group).values()]
         .flatMap((group) => brokenInvariants(group, changes, recording?.isPartial))
         .concat(members.broken)
         .sort((a, b) => a.time - b.time);

@@ -4,7 +4,6 @@ import { type Evidence } from '../../../checkers/faults/fault-record.ts';
 import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { groupBy } from '../../core/group-by.ts';
 import type { BrokenInvariant } from './invariants.ts';
 
 export interface MemberComparisons {
@@ -28,7 +27,7 @@ function disagreementIn(recorded: Evidence['disagreement'], time: number): reado
   if (recorded?.members === undefined) return [];
   const { members, ms } = recorded;
   const textOf = (node: string): string => `[${members[node]?.join(', ')}]`;
-  const camps = [...groupBy(Object.keys(members), textOf)].sort(([, a], [, b]) => a.length - b.length);
+  const camps = [...Map.groupBy(Object.keys(members), textOf)].sort(([, a], [, b]) => a.length - b.length);
   const views = camps.map(
     ([text, nodes]) => `${list(nodes)} ${nodes.length === 1 ? 'lists' : 'list'} ${text}`,
   );

@@ -91,7 +91,7 @@ function stepTexts(steps: readonly TimedStep[]): readonly string[] {
 /** Collapses a repeated pair of steps, such as a kill and a restart, into one with a count. */
 function withoutRepetition(steps: readonly string[]): readonly string[] {
   const shown: string[] = [];
-  for (let at = 0; at < steps.length; ) {
+  for (let at = 0; at < steps.length;) {
     const [one, two] = [steps[at], steps[at + 1]];
     let times = 1;
     while (steps[at + 2 * times] === one && steps[at + 2 * times + 1] === two) times++;

@@ -16,7 +16,6 @@ import { skewOf } from '../../../checkers/faults/node-faults.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { nemesisEvents } from '../../../checkers/history/operation-kinds.ts';
 import type { Json } from '../../../checkers/json.ts';
-import { groupBy } from '../../../harness/core/group-by.ts';
 import type { FaultBand } from '../../../harness/nemesis/nemesis.ts';
 import { parseForced } from '../../../harness/nemesis/targets.ts';
 import { wordsOf } from '../../text/evidence-text.ts';
@@ -222,7 +221,7 @@ function joinTargets(periods: readonly FaultStage[]): string[] {
 /** The names of the nodes, with the skew of their clocks, or the description of a partition: `the leader n1 is alone`. */
 export function describeTargets(outcome: FaultSpan['outcome'], nodes = affectedTargets(outcome)): string[] {
   const { note, program, nodes: seen = {} } = outcome.evidence;
-  const bySkew = groupBy(nodes ?? [], (node) => skewOf(seen[node])?.text);
+  const bySkew = Map.groupBy(nodes ?? [], (node) => skewOf(seen[node])?.text);
   if (bySkew.size > 0 && !bySkew.has(undefined))
     return [...bySkew].map(([skew, skewed]) => `${wordsOf(skewed, 200)} ${skew}`);
   const text = wordsOf(nodes ?? note, 200);

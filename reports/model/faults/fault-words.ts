@@ -6,7 +6,6 @@ import { affectedTargets } from '../../../checkers/faults/fault-spans.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { pushTo } from '../../../checkers/push-to.ts';
-import { groupBy } from '../../../harness/core/group-by.ts';
 import { nanosPerMs } from '../../../harness/core/time/clock.ts';
 import { diskFaults } from '../../../harness/facts/disk-faults.ts';
 import { durationText } from '../../text/time-text.ts';
@@ -192,7 +191,7 @@ const removeWhileCutOff: Describe = (who, evidence, nodes) => {
 const resetClock = (): string => 'reset the clocks';
 
 const bumpClock: Describe = (who, evidence, nodes) => {
-  const byAmount = groupBy(nodes, (node) => evidence.nodes?.[node]?.byMs);
+  const byAmount = Map.groupBy(nodes, (node) => evidence.nodes?.[node]?.byMs);
   const jumps = [...byAmount].map(([byMs = 0, skewed]) => {
     const clocks = `the ${skewed.length === 1 ? 'clock' : 'clocks'} of ${list(skewed)}`;
     return `${clocks} ${byMs < 0 ? 'back' : 'forward'} by ${durationText(Math.abs(byMs) * nanosPerMs)}`;

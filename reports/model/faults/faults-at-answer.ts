@@ -5,7 +5,6 @@ import { type FaultSpan, faultSpans, isStorm } from '../../../checkers/faults/fa
 import { nodeFaults } from '../../../checkers/faults/node-faults.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { groupBy } from '../../../harness/core/group-by.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import type { Incident } from '../violation/incident.ts';
 import { describeTargets, spanText } from './fault-history.ts';
@@ -41,7 +40,7 @@ export function describeFaultsBetween(
     .sort((a, b) => a.struckAt - b.struckAt)
     .flatMap((span) => {
       const parts = span.parts.toSorted((a, b) => a.to - b.to);
-      return [...groupBy(parts, ({ heal }) => heal)].map(([heal, healed]) => {
+      return [...Map.groupBy(parts, ({ heal }) => heal)].map(([heal, healed]) => {
         const targets = span.outcome.evidence.targets && healed.flatMap(({ nodes }) => nodes);
         return {
           name: span.fault,

@@ -4,7 +4,6 @@ import { abandonedSpans } from '../../../checkers/faults/abandoned-kills.ts';
 import { type FaultSpan, faultSpans, isStorm } from '../../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../../checkers/faults/node-faults.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { groupBy } from '../../../harness/core/group-by.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { linksIn } from '../faults/fault-words.ts';
 import { findElectedLeader } from './elected-leader.ts';
@@ -133,7 +132,7 @@ function grouped(
   nodes: readonly NodeState[],
   itemsOf: (node: NodeState) => readonly string[],
 ): [string[], string][] {
-  return [...groupBy(nodes, (node) => list(itemsOf(node)))]
+  return [...Map.groupBy(nodes, (node) => list(itemsOf(node)))]
     .filter(([items]) => items !== '')
     .map(([items, members]) => [members.map(({ node }) => node), items]);
 }

@@ -9,7 +9,6 @@ import {
 } from '../../../checkers/history/operation-kinds.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { traitsOf } from '../../../harness/core/environment-traits.ts';
-import { groupBy } from '../../../harness/core/group-by.ts';
 
 /** The number of operations by outcome. `info` includes those without a completion, whose outcome is unknown too. */
 export interface OutcomeCounts {
@@ -120,7 +119,7 @@ function messagePattern(message: string): string {
 /** The reasons of a call that every node refused, if they differ. The rarest comes first, since the leader is one node. */
 function refusalsIn(refusals: Json | undefined): string | undefined {
   if (!isJsonObject(refusals)) return undefined;
-  const byReason = groupBy(Object.keys(refusals).toSorted(), (node) => refusals[node]);
+  const byReason = Map.groupBy(Object.keys(refusals).toSorted(), (node) => refusals[node]);
   return [...byReason]
     .toSorted(([, a], [, b]) => a.length - b.length)
     .map(([reason, nodes]) => `${nodes.join(', ')}: ${typeof reason === 'string' ? reason : ''}`)

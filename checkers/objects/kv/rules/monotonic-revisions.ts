@@ -115,7 +115,7 @@ function spurious(rejection: Rejection, later: Stamp | undefined, found: Finding
 /** The rejected write, then the operations from which its revision was inferred. */
 function supportOf(last: Rejection): (number | undefined)[] {
   const operations: (number | undefined)[] = [];
-  for (let rejection: Rejection | undefined = last; rejection !== undefined; ) {
+  for (let rejection: Rejection | undefined = last; rejection !== undefined;) {
     const { call, since, until, before }: Rejection = rejection;
     operations.push(call.id, since?.by, until?.by, since && before?.call.id);
     rejection = since && before?.rejection;

@@ -71,7 +71,7 @@ export function findSkippedWrites(
 
 /** Whether a known change between the two revisions may be this write. */
 function mayBeKnown(write: Write, first: number, last: number, log: ChangeLog): boolean {
-  for (let [, change] = log.around(write.key, first - 1); change !== undefined && change.revision <= last; ) {
+  for (let [, change] = log.around(write.key, first - 1); change !== undefined && change.revision <= last;) {
     if (agree(write, change)) return true;
     [, change] = log.around(write.key, change.revision);
   }

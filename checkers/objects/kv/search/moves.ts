@@ -253,7 +253,7 @@ export class Moves {
 
   /** The first revision from `start` on at which no watch would have seen the step. */
   #firstUncovered({ accesses, invokedAt }: Step, start: number): number {
-    for (let revision = start; ; ) {
+    for (let revision = start; ;) {
       const before = revision;
       for (const { key } of accesses) {
         revision = Math.max(revision, this.#coverage.lowestRevision(key.name, invokedAt));

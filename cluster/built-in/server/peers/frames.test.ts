@@ -3,8 +3,8 @@ import * as fc from '../../../../checkers/fast-check.fixture.ts';
 import { encodeFrame, FrameDecoder, FrameError, frameHeaderBytes } from './frames.ts';
 
 describe('frames', () => {
-  test('are decoded as they were, however the bytes are split', () => {
-    fc.assert(
+  test('are decoded as they were, however the bytes are split', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.jsonValue()),
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1 }),

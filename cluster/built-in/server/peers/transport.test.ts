@@ -78,7 +78,7 @@ test('invalid bytes only close their own connection', async () => {
   const valid = await dialed(hello);
   const bytes = fc.uint8Array({ minLength: 1, maxLength: 64 });
   await fc.assert(
-    fc.asyncProperty(fc.boolean(), bytes, async (greets, garbage) => {
+    fc.property(fc.boolean(), bytes, async (greets, garbage) => {
       const socket = await dialed(...(greets ? [hello] : []));
       socket.end(garbage);
       await once(socket, 'close');

@@ -81,7 +81,7 @@ function connectionOf(socket: Socket): Connection {
 
 function attach(socket: Socket, events: ConnectionEvents): void {
   let reason = 'closed';
-  socket.on('data', (bytes) => events.onData(bytes));
+  socket.on('data', (bytes: Buffer) => events.onData(bytes));
   socket.on('error', (error) => {
     reason = error.message;
   });

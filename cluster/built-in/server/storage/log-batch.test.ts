@@ -42,8 +42,8 @@ const batch: fc.Arbitrary<LogBatch> = fc
   }));
 
 describe('the encoding of a batch', () => {
-  test('can be decoded', () => {
-    fc.assert(
+  test('can be decoded', async () => {
+    await fc.assert(
       fc.property(batch, (each) => {
         expect(decodeBatch(encodeBatch(each))).toEqual(each);
       }),
@@ -51,8 +51,8 @@ describe('the encoding of a batch', () => {
     );
   });
 
-  test('if cut, gives an error or a subset of the parts', () => {
-    fc.assert(
+  test('if cut, gives an error or a subset of the parts', async () => {
+    await fc.assert(
       fc.property(batch, (each) => {
         const bytes = encodeBatch(each);
         for (let size = 0; size < bytes.length; size += 1) {

@@ -88,7 +88,7 @@ export class ColumnTrace {
   #folded(rows: readonly Row[]): readonly Row[] {
     const shown: Row[] = [];
     for (let begin = 0, end = 0; begin < rows.length; begin = end + 1) {
-      for (end = begin; rows[end]?.isTypical === true; ) end += 1;
+      for (end = begin; rows[end]?.isTypical === true;) end += 1;
       const hidden = rows.slice(begin + keptFirst, Math.max(begin, end - keptLast));
       const [first] = hidden;
       if (first === undefined || hidden.length < minFolded) shown.push(...rows.slice(begin, end + 1));

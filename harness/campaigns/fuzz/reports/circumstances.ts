@@ -2,7 +2,6 @@
 
 import { plural } from '../../../../checkers/plural.ts';
 import type { Text } from '../../../../reports/document/document.ts';
-import { groupBy } from '../../../core/group-by.ts';
 import type { Campaign, CampaignFinding } from '../campaign.ts';
 import { trialName } from '../trial-name.ts';
 import { namedFaults } from './campaign-facts.ts';
@@ -18,7 +17,7 @@ export function circumstancesOf(
     trials === 0 ? name : `${name} (${plural(trials, 'trial')})`;
   const names = Object.keys(faults).sort((a, b) => (faults[b] ?? 0) - (faults[a] ?? 0));
   const faultTexts = namedFaults(names, plan).map((name) => counted(name, faults[name]));
-  const byTrial = [...groupBy(settings, ({ example }) => example.run ?? String(example.seed)).values()];
+  const byTrial = [...Map.groupBy(settings, ({ example }) => example.run ?? String(example.seed)).values()];
   return [
     ...(faultTexts.length === 0 ? [] : [`under ${faultTexts.join(', ')}`]),
     ...byTrial.flatMap((group) =>

@@ -4,7 +4,6 @@ import { type Extent, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import type { Blocks } from '../../../../reports/document/document.ts';
 import { countBars } from '../../../../reports/html/pictures/count-bars.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
-import { groupBy } from '../../../core/group-by.ts';
 import { stormFault } from '../../../facts/storm-conditions.ts';
 import { faultDescriptions } from '../../../nemesis/registry.ts';
 import type { Campaign } from '../campaign.ts';
@@ -31,7 +30,7 @@ export function faultCountBlocks({ name: system, label = '', extent, campaign }:
   const names = new Set([...generalFaults, ...(campaign?.plan.space['faults'] ?? []), ...counts.keys()]);
   // A storm's strikes are counted under their own faults. Only an adapter's fault of this name has a count.
   if (!counts.get(stormFault)) names.delete(stormFault);
-  const kinds = groupBy([...names], (name) => (isTimedFault(name, { system }) ? 'at Raft events' : name));
+  const kinds = Map.groupBy([...names], (name) => (isTimedFault(name, { system }) ? 'at Raft events' : name));
   const all = [...kinds].map(([name, members]) => ({
     name,
     count: members.reduce((sum, member) => sum + (counts.get(member) ?? 0), 0),

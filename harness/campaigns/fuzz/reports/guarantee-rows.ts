@@ -4,7 +4,6 @@ import type { Checklist, ChecklistItem, Goal } from '../../../../checkers/checkl
 import { evidenceText, sumOfEvidence } from '../../../../checkers/item-evidence.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { type StatusRow, statusRow, worstFirst } from '../../../../reports/html/status-list.ts';
-import { groupBy } from '../../../core/group-by.ts';
 import type { Campaign } from '../campaign.ts';
 import { isTimedFault } from './campaign-facts.ts';
 import { campaignItems, goalTitle, inOrderOfKinds, isCoverageGoal } from './goal-titles.ts';
@@ -30,7 +29,7 @@ export function guaranteeRows(inTests: readonly Sighting[], campaign?: Campaign)
     const detail = `in ${plural(trials, 'trial')}; ${accepted}`;
     return accepted === undefined ? [] : [{ name: `Known finding ${signature}`, status: 'accepted', detail }];
   });
-  const rows = [...groupBy(sightings, titleOf)].map(([name, group]) => ({
+  const rows = [...Map.groupBy(sightings, titleOf)].map(([name, group]) => ({
     ...(failedRow(name, group) ?? heldRow(name, group, known.length > 0)),
     isCoverage: group.every(isCoverageGoal),
   }));

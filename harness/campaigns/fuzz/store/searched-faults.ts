@@ -2,7 +2,6 @@
 
 import { defined } from '../../../core/defined.ts';
 import type { Capability, EnvironmentProvider } from '../../../core/environment.ts';
-import { groupBy } from '../../../core/group-by.ts';
 import type { System } from '../../../core/system.ts';
 import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
@@ -58,7 +57,7 @@ export function searchedFaults(
       ? versionPairs(system).map(({ from, to }) => `upgrade:${from}..${to}`)
       : [entry],
   );
-  const targeted = [...groupBy(entries, faultOf)].filter(([fault, its]) =>
+  const targeted = [...Map.groupBy(entries, faultOf)].filter(([fault, its]) =>
     its.some((each) => each !== fault),
   );
   const named = parse('--nemesis', entries.map(faultOf));

@@ -2,7 +2,6 @@
 
 import { plural } from '../../../../checkers/plural.ts';
 import { defined } from '../../../core/defined.ts';
-import { groupBy } from '../../../core/group-by.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { type FuzzOptions, fuzzArgv } from '../../fuzz/fuzz-options.ts';
 import { shardOf } from '../conclude-gate.ts';
@@ -59,7 +58,7 @@ export function gatePlan(
 /** One line for each set of additions that the tests have. */
 export function additionLines({ tests }: GatePlan): readonly string[] {
   const lists = tests.flatMap(({ additions }) => additions?.join(', ') || []);
-  return [...groupBy(lists, (names) => names)].map(
+  return [...Map.groupBy(lists, (names) => names)].map(
     ([names, same]) => `Faultline adds to ${plural(same.length, 'test')}: ${names}`,
   );
 }

@@ -5,7 +5,6 @@ import type { Blocks } from '../../../../reports/document/document.ts';
 import { inFiles, inLogsAndFiles, type TestRow } from '../../../../reports/document/document.ts';
 import { conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
 import { statusLooks } from '../../../../reports/html/status-list.ts';
-import { groupBy } from '../../../core/group-by.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
 import { isSystemFile } from '../../../plan/user-files/system-file.ts';
@@ -37,7 +36,7 @@ interface Place extends RunDetails {
 }
 
 export function testRows(tests: readonly TestOutcome[], place: Place): readonly TestRow[] {
-  return [...groupBy(tests, ({ testCase }) => rowIdOf(testCase))].map(([id, group]) => {
+  return [...Map.groupBy(tests, ({ testCase }) => rowIdOf(testCase))].map(([id, group]) => {
     const ran = group.filter(({ state }) => state !== 'not-run');
     const worst = decidingRun(group);
     const { testCase, state, attempt } = worst;

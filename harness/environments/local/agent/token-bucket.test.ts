@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import * as fc from '../../../../checkers/fast-check.fixture.ts';
 import { TokenBucket } from './token-bucket.ts';
 
-test('no more bytes pass than the rate allows, plus a burst of 50 ms', () => {
-  fc.assert(
+test('no more bytes pass than the rate allows, plus a burst of 50 ms', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 10_000_000 }),
       fc.array(fc.record({ afterMs: fc.nat({ max: 200 }), wanted: fc.nat({ max: 100_000 }) })),
@@ -23,8 +23,8 @@ test('no more bytes pass than the rate allows, plus a burst of 50 ms', () => {
   );
 });
 
-test('a sender that waits for waitMs reaches the full rate', () => {
-  fc.assert(
+test('a sender that waits for waitMs reaches the full rate', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 10, max: 10_000_000 }), (rate) => {
       const bucket = new TokenBucket(rate, 0);
       let now = 0;

@@ -108,7 +108,7 @@ export class Http2Connection {
   *#passData(input: Input, side: Side, frame: Frame): Reading {
     if (frame.streamId > this.#lastStreamId) throw new RangeError('data belongs to no call');
     const { contentBytes, paddingBytes } = yield* takePadLength(input, frame);
-    for (let left = contentBytes; left > 0; ) {
+    for (let left = contentBytes; left > 0;) {
       const piece = yield* input.takeSome(left);
       left -= piece.length;
       const body = this.#streams.get(frame.streamId)?.[side];
@@ -162,7 +162,7 @@ function* takeHeaderBlock(input: Input, first: Frame): Reading<Buffer> {
   const content = yield* takeFragment(contentBytes);
   yield* input.pass(paddingBytes);
   const fragments = [first.flags & frameFlags.priority ? content.subarray(priorityBytes) : content];
-  for (let frame = first; !(frame.flags & frameFlags.endHeaders); ) {
+  for (let frame = first; !(frame.flags & frameFlags.endHeaders);) {
     frame = yield* takeFrameHeader(input);
     if (frame.type !== frameTypes.continuation || frame.streamId !== first.streamId)
       throw new RangeError('a header block is interrupted');

@@ -108,7 +108,7 @@ function readField(
     budget.spend();
     sent.push(type.read(reader));
   } else if (type.kind === 'scalar' && shape === 'list' && isDelimited) {
-    for (const packed = readerOf(takeDelimited(reader)); packed.pos < packed.len; ) {
+    for (const packed = readerOf(takeDelimited(reader)); packed.pos < packed.len;) {
       budget.spend();
       sent.push(type.read(packed));
     }

@@ -26,7 +26,7 @@ export function* readWebSocket(input: Input): Reading {
 function* readMessage(input: Input): Reading<Pick<Frame, 'isCompressed' | 'data'>> {
   const fragments: Buffer[] = [];
   let isCompressed = false;
-  for (let size = 0; size <= maxMessageBytes; ) {
+  for (let size = 0; size <= maxMessageBytes;) {
     const frame = yield* readFrame(input);
     if (frame.isControl) continue;
     isCompressed ||= frame.isCompressed;

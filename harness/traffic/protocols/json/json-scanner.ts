@@ -55,7 +55,7 @@ export class JsonScanner {
     const text = this.#between + bytes.toString('latin1');
     const carried = this.#between.length;
     this.#between = '';
-    for (let at = 0; at < text.length; ) {
+    for (let at = 0; at < text.length;) {
       if (this.#object === undefined) {
         objectStart.lastIndex = at;
         const start = objectStart.exec(text)?.index;

@@ -17,14 +17,7 @@ interface NameChange {
 
 /** `synced`, `directory-synced`: the data is durable now. Other values: the operation was done, or started (`sync`). */
 export type DiskMoment =
-  | 'write'
-  | 'truncate'
-  | 'sync'
-  | 'synced'
-  | 'directory-synced'
-  | 'made'
-  | 'renamed'
-  | 'removed';
+  'write' | 'truncate' | 'sync' | 'synced' | 'directory-synced' | 'made' | 'renamed' | 'removed';
 
 interface VirtualDiskOptions {
   /** Name of the machine, which is part of the names of random choices. */

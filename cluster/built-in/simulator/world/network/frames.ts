@@ -34,7 +34,7 @@ export type FrameObserver = (link: Link, frame: Frame, phase: 'sent' | 'delivere
 /** Bytes that are not a sequence of complete frames stay in one piece. */
 export function splitFrames(bytes: Buffer): readonly Buffer[] {
   const frames: Buffer[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = at + frameHeaderBytes + (at + 4 <= bytes.length ? bytes.readUInt32BE(at) : Infinity);
     if (end > bytes.length) return [bytes];
     frames.push(bytes.subarray(at, end));

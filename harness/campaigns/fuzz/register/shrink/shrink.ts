@@ -130,7 +130,7 @@ class Shrinking {
   /** Liveness findings need the steps from `recoveryMs` on, which heal the cluster. */
   async run(recoveryMs: number): Promise<Shrunk> {
     const fixedFromMs = this.#wanted.kind === 'liveness' ? recoveryMs : Infinity;
-    for (let before = Infinity; this.#size < before; ) {
+    for (let before = Infinity; this.#size < before;) {
       before = this.#size;
       const { until } = this.#best.attempt;
       if ((until.untilMs ?? Infinity) < (this.#best.scenario.untilMs ?? 0))

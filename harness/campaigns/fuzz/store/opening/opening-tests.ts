@@ -3,7 +3,6 @@
 import type { Json } from '../../../../../checkers/json.ts';
 import { defined } from '../../../../core/defined.ts';
 import { traitsOf } from '../../../../core/environment-traits.ts';
-import { groupBy } from '../../../../core/group-by.ts';
 import { awaitWriteCall, majorityWaitMs } from '../../../../nemesis/await-write.ts';
 import { faultBands } from '../../../../nemesis/registry.ts';
 import { settings as allSettings } from '../../../../plan/settings/settings.ts';
@@ -93,7 +92,7 @@ export function laterTests(search: OpeningSearch, { index, count }: Shard = whol
   const isExpensive = (search.stretch ?? 1) > 1;
   const needsOwnCluster = ({ storm, hasSmallThresholds, settings, load }: Script): boolean =>
     storm !== undefined || hasSmallThresholds === true || settings !== undefined || load !== undefined;
-  const groups = groupBy(parts, ({ seed, script, aimsAt }) =>
+  const groups = Map.groupBy(parts, ({ seed, script, aimsAt }) =>
     isExpensive && !needsOwnCluster(script) && aimsAt === undefined ? 'shared' : seed,
   );
   return [...groups.values()].map((group) => {
