@@ -2,8 +2,9 @@
 // only after a change.
 
 import { createHash } from 'node:crypto';
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
+import { entriesBelow } from '../../harness/core/entries-below.ts';
 import type { NodeSoftware } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
 import { scriptPath } from '../../harness/core/process/script-path.ts';
@@ -66,7 +67,7 @@ export function besideDist(path: string): string {
 
 async function binaryFiles(): Promise<BuildInputs['files']> {
   const directory = scriptPath('programs');
-  const found = await readdir(directory, { recursive: true, withFileTypes: true });
+  const found = await entriesBelow(directory);
   const paths = found.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
   const files = paths.sort().map(async (path) => ({
     path: `program/dist/${relative(directory, path).split(sep).join('/')}`,

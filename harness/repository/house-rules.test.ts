@@ -241,6 +241,12 @@ describe('house rules', () => {
     expect(files.filter((file) => disposesHandle.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
   });
 
+  it('no directory is listed with a recursive `readdir`, which follows links', () => {
+    const followsLinks = /\breaddir\([^)]*recursive/;
+    const files = production.filter((file) => !file.startsWith('harness/bench/'));
+    expect(files.filter((file) => followsLinks.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
+  });
+
   it('code asks for the traits of an environment, not whether it is the simulator', () => {
     const byName = /[!=]== 'sim'|\('sim'\)/;
     expect(production.filter((file) => byName.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);

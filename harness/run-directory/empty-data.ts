@@ -1,7 +1,7 @@
 // Finds the nodes that have no file in their data directory, apart from their configuration.
 
-import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { entriesBelow } from '../core/entries-below.ts';
 import type { Node, NodeName } from '../core/environment.ts';
 
 /** Leaves out a node that cannot be asked, and one with an image of its own, whose data may be anywhere in its container. */
@@ -20,7 +20,7 @@ export async function findNodesWithoutFiles(
 }
 
 async function hasFileHere({ dataDirectory }: Node, ignored: readonly string[]): Promise<boolean> {
-  const entries = await readdir(dataDirectory, { recursive: true, withFileTypes: true });
+  const entries = await entriesBelow(dataDirectory);
   return entries.some(
     (entry) => !entry.isDirectory() && !ignored.includes(join(entry.parentPath, entry.name)),
   );

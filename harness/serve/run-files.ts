@@ -1,8 +1,9 @@
 // The files of one run. Every path is resolved, with its links, and must be inside the run's directory.
 
-import { readdir, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import type { FoundFile } from '../../reports/html/run-browser/directory-page.ts';
+import { entriesBelow } from '../core/entries-below.ts';
 
 const idPattern = /^[^/\\\0]{1,200}(?:\/[^/\\\0]{1,200}){1,3}$/;
 
@@ -28,7 +29,7 @@ async function inside(root: string, path: string, kind: 'file' | 'directory'): P
 
 /** By path; links are left out. */
 export async function filesOf(directory: string): Promise<FoundFile[]> {
-  const entries = await readdir(directory, { withFileTypes: true, recursive: true });
+  const entries = await entriesBelow(directory);
   const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   const found = await Promise.all(
     files.map(async (file) => ({

@@ -1,8 +1,8 @@
 // Guards resumed gates and scorecards. Their directory may come from an untrusted source, and their plan names commands and
 // hosts.
 
-import { readdir } from 'node:fs/promises';
 import { join, relative } from 'node:path';
+import { entriesBelow } from '../../core/entries-below.ts';
 import { UsageError } from '../../core/errors.ts';
 import { wasStartedHere } from '../../core/started-here.ts';
 import { realPathIn } from '../../run-directory/file-in-directory.ts';
@@ -54,7 +54,7 @@ export async function refuseForeignPlan({ directory, plan, commands, system }: C
 
 /** Rejects symlinks that point outside the directory, since new results would be written through them. */
 async function refuseLinksOut(directory: string): Promise<void> {
-  const entries = await readdir(directory, { withFileTypes: true, recursive: true });
+  const entries = await entriesBelow(directory);
   for (const link of entries.filter((entry) => entry.isSymbolicLink())) {
     const path = join(link.parentPath, link.name);
     if ((await realPathIn(directory, relative(directory, path))) === undefined)
