@@ -42,8 +42,9 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   const campaign = await runCampaign(prepared, directory, {
     signal: interruption.signal,
     status,
-    onTrial: (line) =>
-      void (args.json && printJson(`${JSON.stringify({ ...line, ...locationOf(directory) })}\n`)),
+    onTrial: (line) => {
+      if (args.json) printJson(`${JSON.stringify({ ...line, ...locationOf(directory) })}\n`);
+    },
   });
   reportToGithub({ ...campaign.verdict, campaign }, directory);
   const { usageError, verdict } = campaign;

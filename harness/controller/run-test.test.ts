@@ -17,7 +17,11 @@ it.each([
   const interruption = new AbortController();
   const { run } = await runTest(plan, {
     signal: interruption.signal,
-    observer: { stage: (name) => void (name === stage && interruption.abort()) },
+    observer: {
+      stage: (name) => {
+        if (name === stage) interruption.abort();
+      },
+    },
   });
   expect(run.verdict).toMatchObject({ conclusion: 'interrupted', partial });
 });

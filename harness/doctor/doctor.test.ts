@@ -34,9 +34,7 @@ describe('the machine', () => {
   });
 
   it.each<[string, Partial<MachineFacts>, string, RegExp]>([
-    ['Node', { nodeVersion: '20.18.3' }, 'missing', /20\.19/],
-    ['Node', { nodeVersion: '18.20.1' }, 'missing', /20\.19/],
-    ['Node', { nodeVersion: '22.1.0' }, 'missing', /22\.1/],
+    ['Node', { nodeVersion: '24.11.0' }, 'missing', /26 or newer/],
     ['run directories', { canWriteRuns: false }, 'missing', /--out/],
     ['cores', { cores: 1 }, 'degraded', /--rate/],
     ['memory', { memoryBytes: { total: 2 ** 31, available: 2 ** 29 } }, 'degraded', /--memory-budget/],

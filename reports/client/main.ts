@@ -41,7 +41,8 @@ async function main(): Promise<void> {
   if (host === null || overview === null || data === null) return;
   try {
     const operations = await unpack(data);
-    void new Explorer(host, overview, operations);
+    // oxlint-disable-next-line no-new -- it attaches itself to the page
+    new Explorer(host, overview, operations);
     const downloadsHost = document.getElementById('saves');
     if (downloadsHost !== null) addDownloadButtons(downloadsHost, operations);
   } catch (error) {

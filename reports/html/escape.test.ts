@@ -9,8 +9,8 @@ describe('the conversion of text to markup', () => {
     ).toBe('<p title="&quot;&#39;&lt;&amp;&gt;">&lt;b&gt;<i>1</i>a<br></p>');
   });
 
-  it('escaped text never has an angle bracket, a quote, a control character or a lone surrogate', () => {
-    assert(
+  it('escaped text never has an angle bracket, a quote, a control character or a lone surrogate', async () => {
+    await assert(
       property(string({ unit: 'binary' }), array(integer({ min: 0, max: 0xffff })), (text, units) => {
         const markup = escaped(text + String.fromCharCode(...units));
         expect(markup).not.toMatch(
@@ -32,8 +32,8 @@ describe('the conversion of text to markup', () => {
     expect(prose('a`b`c `<i>` `').markup).toBe('a`b`c `&lt;i&gt;` `');
   });
 
-  it('isolation never breaks an entity or adds other markup', () => {
-    assert(
+  it('isolation never breaks an entity or adds other markup', async () => {
+    await assert(
       property(array(constantFrom('א', 'ب', '&', '<', '"', ' ', 'a', ';', '#39')), (parts) => {
         expect(prose(parts.join('')).markup.replace(/<\/?bdi>/g, '')).toBe(escaped(parts.join('')));
       }),

@@ -129,7 +129,9 @@ export async function openActionClient<Connection>(
       return isSpent;
     },
     invoke: (call, signal) => withHttpStatus(() => invoke(call, signal)),
-    close: async () => void (await adapter.disconnect?.(connection)),
+    close: async () => {
+      await adapter.disconnect?.(connection);
+    },
   };
 }
 

@@ -58,8 +58,8 @@ function publishSocketData(): () => void {
     if (this.remotePort !== undefined) receivedBytes.publish(chunk);
     return push.call(this, chunk, encoding);
   };
-  return () =>
-    void (own
-      ? Object.defineProperty(Socket.prototype, 'push', own)
-      : Reflect.deleteProperty(Socket.prototype, 'push'));
+  return () => {
+    if (own) Object.defineProperty(Socket.prototype, 'push', own);
+    else Reflect.deleteProperty(Socket.prototype, 'push');
+  };
 }

@@ -16,7 +16,11 @@ test('detects a missing await in functions of both kinds', async () => {
 
 test('accepts calls that wait for their answer or need none', async () => {
   expect(await detectUnawaited(request)).toEqual({ answer: 'answer', isUnawaited: false });
-  expect(await isUnawaited(async () => void (await request()))).toBe(false);
+  expect(
+    await isUnawaited(async () => {
+      await request();
+    }),
+  ).toBe(false);
   expect(await isUnawaited(() => new Map().set('k', 1))).toBe(false);
   expect(await isUnawaited(async () => Promise.all([Promise.resolve(1), Promise.resolve(2)]))).toBe(false);
 });

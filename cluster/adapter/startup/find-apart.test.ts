@@ -11,7 +11,9 @@ const { signal } = new AbortController();
 function impatient(polls: number): RunTime {
   const end = new AbortController();
   let left = polls;
-  const sleep = async () => void (--left === 0 && end.abort());
+  const sleep = async () => {
+    if (--left === 0) end.abort();
+  };
   return { ...realTime, timeout: () => end.signal, sleep };
 }
 

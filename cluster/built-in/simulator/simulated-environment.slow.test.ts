@@ -132,7 +132,11 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
 
   it('that is interrupted heals its faults, has a partial verdict, and ends', async () => {
     const wish = new AbortController();
-    const observer = { op: ({ index }: { index: number }) => void (index === 200 && wish.abort()) };
+    const observer = {
+      op: ({ index }: { index: number }) => {
+        if (index === 200) wish.abort();
+      },
+    };
     const run = await runInMemory(planOf({ nemesis: ['partition'] }), { observer, signal: wish.signal });
     expect(run.verdict).toMatchObject({ conclusion: 'interrupted', partial: true });
     expect(run.problems).toEqual([]);
@@ -142,7 +146,11 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
     const idle: Program = () => {};
     const programs = { 'cluster/built-in/server/main.ts': () => idle };
     const wish = new AbortController();
-    const observer = { stage: (name: string) => void (name === 'system up' && wish.abort()) };
+    const observer = {
+      stage: (name: string) => {
+        if (name === 'system up') wish.abort();
+      },
+    };
     const run = await runInMemory(planOf({}, { programs }), { observer, signal: wish.signal });
     expect(run.verdict).toMatchObject({ conclusion: 'interrupted', partial: true });
     expect(run.problems).toEqual([]);

@@ -50,8 +50,9 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
   const gate = (): Gate => ({ ...started, results });
   writeGate(directory, gate());
   // A second signal exits at once. GitHub sends one 7.5 seconds after it cancels a job.
-  const closeAtExit = (): void =>
-    void (run.signal.aborted && closeGate({ ...gate(), ended: 'interrupted' }, directory));
+  const closeAtExit = (): void => {
+    if (run.signal.aborted) closeGate({ ...gate(), ended: 'interrupted' }, directory);
+  };
   process.on('exit', closeAtExit);
   using _ = { [Symbol.dispose]: () => void process.off('exit', closeAtExit) };
   const tests = shardOf(planned);

@@ -24,7 +24,9 @@ export function useBusyboxImage(engine: Engine, tags: readonly string[]): string
     for (const tag of tags)
       await inFiles`docker build --build-arg BASE=${name} --build-arg VERSION=${tag} --label ${image} --tag ${image}:${tag} .`;
   }, 600_000);
-  afterAll(async () => void (await execa('docker', ['rmi', ...tags.map((tag) => `${image}:${tag}`)])));
+  afterAll(async () => {
+    await execa('docker', ['rmi', ...tags.map((tag) => `${image}:${tag}`)]);
+  });
   return image;
 }
 

@@ -125,7 +125,9 @@ await describeDocker('a container under Faultline', () => {
       await using place = await workplace();
       const name = `faultline-test-probe-${randomBytes(4).toString('hex')}`;
       await buildProbe(place.path, name);
-      onTestFinished(async () => void (await execa`docker rmi ${name}`));
+      onTestFinished(async () => {
+        await execa`docker rmi ${name}`;
+      });
       const runs = [
         underCompose(place.path, name),
         underFaultline(place, name, 'docker'),

@@ -60,7 +60,9 @@ async function serve(place: readonly string[], script: string, ...args: string[]
     server.stdin.end();
     return (await server).all;
   };
-  onTestFinished(async () => void (await stop()));
+  onTestFinished(async () => {
+    await stop();
+  });
   await once(server.stdout, 'data');
   return stop;
 }

@@ -24,7 +24,12 @@ it.each([1, 3])('on-failure:%i supervises that many exits, and no more', async (
   watch.starting.clear();
   watch.beginOperations({
     clock: { now: () => nowNanos },
-    supervisor: { restartByPolicy: () => void restarts++, restart: () => false } as unknown as Supervisor,
+    supervisor: {
+      restartByPolicy: () => {
+        restarts++;
+      },
+      restart: () => false,
+    } as unknown as Supervisor,
     conditionsOf: () => [],
     usedBy: () => [],
     awaitFaultCall: () => undefined,

@@ -109,7 +109,9 @@ export function splitExceptions(
 function stringsIn(line: string): readonly string[] {
   const strings: string[] = [];
   try {
-    JSON.parse(line, (_, value: unknown) => void (typeof value === 'string' && strings.push(value)));
+    JSON.parse(line, (_, value: unknown) => {
+      if (typeof value === 'string') strings.push(value);
+    });
   } catch {
     // Any line may begin with a brace.
   }

@@ -41,7 +41,10 @@ export class WriteEvidence {
   observe(op: Op): void {
     const { process, type, node, time } = op;
     if (process === 'nemesis') return;
-    if (type === 'invoke') return void (isRead(op, this.#reads) || this.#openWrites.set(process, op));
+    if (type === 'invoke') {
+      if (!isRead(op, this.#reads)) this.#openWrites.set(process, op);
+      return;
+    }
     const invocation = this.#openWrites.get(process);
     if (invocation === undefined) return;
     this.#openWrites.delete(process);

@@ -232,7 +232,10 @@ export function nodeStates(nodes: readonly NodeName[], now: () => number = () =>
       name: NodeName,
       condition: 'behind' | 'unprotected' | 'removed' | 'joining' | 'reserved' | 'damaged',
       holds: boolean,
-    ) => void (holds ? entryOf(name).conditions.add(condition) : entryOf(name).conditions.delete(condition)),
+    ): void => {
+      if (holds) entryOf(name).conditions.add(condition);
+      else entryOf(name).conditions.delete(condition);
+    },
     /** What keeps a node from following the others; undefined if nothing does. */
     impairment(name: NodeName): string | undefined {
       const { state, conditions } = entryOf(name);

@@ -58,7 +58,9 @@ it('sends no data to another server, and does not mistake new idle clients of th
     await serve(),
     await serve((socket) => socket.on('data', (data: Buffer) => received.push(data))),
   ];
-  const helper = helperOf(node, async () => void (await openClient(node)));
+  const helper = helperOf(node, async () => {
+    await openClient(node);
+  });
   expect(await destinationOf(other, helper, node.port, shortMs)).toBe('elsewhere');
   expect(received).toEqual([]);
 });

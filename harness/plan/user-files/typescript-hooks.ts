@@ -41,7 +41,7 @@ export const load: LoadHookSync = (url, context, next) => {
   const { format } = context;
   const loaded = next(url, { ...context, format: 'module' });
   const text = readFileSync(path, 'utf8');
-  if (String(loaded.source as string | Buffer) === text) return transpile(path, text);
+  if (Buffer.from(loaded.source as string | Uint8Array).toString() === text) return transpile(path, text);
   // The project's loader, such as tsx, has compiled the file.
   noteProjectLoader();
   if (format?.startsWith('commonjs') !== true || !needsCommonJs(path, text)) return loaded;

@@ -15,6 +15,8 @@ async function run({ data }) {
 new Worker('jobs', run, { connection, concurrency: 10, maxStalledCount: 100 }).on('error', logError);
 
 serve({
-  submit: async ({ id }) => void (await queue.add('job', { id }, { jobId: `job-${id}`, attempts: 100 })),
+  submit: async ({ id }) => {
+    await queue.add('job', { id }, { jobId: `job-${id}`, attempts: 100 });
+  },
   done: async () => (await connection.smembers('done')).map(Number),
 });

@@ -33,7 +33,11 @@ export async function registerTarget(plan: FuzzPlan): Promise<FuzzTarget> {
         line,
         ...(finding && { addToCorpus: () => saveTrial(plan.corpus, done, finding) }),
         // A trial that crashed its worker has no digest, and would crash it again.
-        ...(digest !== '' && { saveRun: async (saveAs) => void (await runner.run({ ...task, saveAs })) }),
+        ...(digest !== '' && {
+          saveRun: async (saveAs) => {
+            await runner.run({ ...task, saveAs });
+          },
+        }),
         [Symbol.asyncDispose]: () => Promise.resolve(),
       };
     },
