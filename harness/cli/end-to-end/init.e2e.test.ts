@@ -200,6 +200,6 @@ async function linkPackages(): Promise<void> {
   const root = fileURLToPath(new URL('../../../', import.meta.url));
   await mkdir(join(place.path, 'node_modules'));
   await symlink(root, join(place.path, 'node_modules/faultline'));
-  for (const name of ['typescript', '@types'])
+  for (const name of ['@typescript', '@types'])
     await symlink(join(root, 'node_modules', name), join(place.path, 'node_modules', name));
 }

@@ -25,7 +25,7 @@ export const realTime: RunTime = {
   ...realTimer(),
   timers: realTimers,
   wallMs: () => Date.now(),
-  timeout: (ms) => AbortSignal.timeout(ms),
+  timeout: (ms) => AbortSignal.timeout(Math.max(0, Math.ceil(ms))),
   drive: (work) => work(),
   measureLag: measureEventLoopLag,
 };
