@@ -35,7 +35,7 @@ export interface Model<State> {
   readonly type?: ObjectType | undefined;
   /** Calls on different keys are independent: the history can be split by key, and `init` is the state of one key. */
   readonly keyed: boolean;
-  /** Set if a custom model left out `keyed`. The result then says when the history was split. */
+  /** Set if a custom model left out `keyed`. A history with several keys is then checked both ways. */
   readonly isKeyedByDefault?: boolean;
   /** Set for custom models: calls and results also have the extra fields of their events. */
   readonly readsFields?: boolean;

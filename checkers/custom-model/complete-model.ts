@@ -21,7 +21,8 @@ class Alternatives {
   }
 }
 
-const statesOf = (state: unknown): readonly unknown[] =>
+/** The user's states that a state of a completed model stands for. */
+export const statesOf = (state: unknown): readonly unknown[] =>
   state instanceof Alternatives ? [...state.states.values()] : [state];
 
 /** Built-in models are returned as they are. Throws ModelError, as do the functions of the result. */

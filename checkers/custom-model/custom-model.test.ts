@@ -43,14 +43,25 @@ const lossy: CustomModel<unknown> = {
 describe('a model with only init and step', () => {
   const twoKeys = sequential(write(1), read(0, 'b'));
 
-  it('is split by key, and says so', async () => {
-    expect(await checked(twoKeys, cell)).toMatchObject({
-      validity: 'valid',
-      summary: expect.stringContaining('keyed: false'),
+  it('gets a verdict on several keys only if it is the same with and without `keyed`', async () => {
+    expect(await checked(twoKeys, cell)).toEqual({
+      validity: 'unknown',
+      summary: expect.stringContaining('valid with keyed: true, and invalid with keyed: false'),
     });
-    expect((await checked(twoKeys, { ...cell, keyed: true })).summary).not.toContain('split');
-    expect((await checked(sequential(write(1), read(1)), cell)).summary).not.toContain('split');
+    expect((await checked(twoKeys, { ...cell, keyed: true })).validity).toBe('valid');
     expect((await checked(twoKeys, { ...cell, keyed: false })).validity).toBe('invalid');
+    expect((await checked(sequential(write(1), read(1, 'b')), cell)).validity).toBe('unknown');
+    expect((await checked(sequential(write(1), read(2, 'b')), cell)).validity).toBe('invalid');
+    expect((await checked(sequential(read(0), read(0, 'b')), cell)).validity).toBe('valid');
+  });
+
+  it('is unknown online once there is a second key', () => {
+    const online = new OnlineChecker(cell);
+    for (const op of sequential(write(1), read(1, 'b'))) online.append(op);
+    expect(online.finish()).toMatchObject({
+      validity: 'unknown',
+      sentence: expect.stringContaining('keyed'),
+    });
   });
 
   it('works online and in checkModel', () => {
@@ -99,6 +110,15 @@ describe('a nondeterministic model', () => {
     [[write(1), read(2)], 'invalid'],
   ])('finds %j %s', async (calls, validity) => {
     expect((await checked(sequential(...calls), lossy)).validity).toBe(validity);
+  });
+
+  it('may declare observers, unless they lead to a new state', () => {
+    const calls = [{ f: 'read' }, { f: 'write', value: 1 }];
+    const results = () => [{ value: 0 }, { value: 1 }];
+    const problemsWith = (f: string) =>
+      checkModel({ ...lossy, isObserver: (call) => call.f === f }, { calls, results });
+    expect(problemsWith('read')).toEqual([]);
+    expect(JSON.stringify(problemsWith('write'))).toContain('is declared an observer');
   });
 
   it('may have several initial states', async () => {

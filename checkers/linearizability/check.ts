@@ -3,6 +3,7 @@
 
 import type { Budget, CheckResult } from '../checker.ts';
 import { areKnown } from '../consistency/missing-data.ts';
+import { reconcileKeyings } from '../custom-model/missing-keyed.ts';
 import { modelGuard, stuckModelText } from '../custom-model/model-guard.ts';
 import type { History } from '../history/history.ts';
 import { isExplained, withoutUnnamedStaleReads, withUnsearchedRest } from '../known-violations.ts';
@@ -83,10 +84,10 @@ export async function check<State>(
     budget,
   });
   const result = { ...(hidden === 'undecided' ? withUnsearchedRest(summarized) : summarized), ...extent };
-  const isSplit = verdicts.some(({ subhistory }) => subhistory.key !== verdicts[0]?.subhistory.key);
-  return model.isKeyedByDefault === true && isSplit
-    ? { ...result, summary: `${result.summary}; ${splitNote}` }
-    : result;
+  const keys = new Set(model.isKeyedByDefault ? history.operations().map(({ call }) => call.key) : []);
+  if (keys.size < 2 || result.validity === 'unknown') return result;
+  const unsplit = await checkKeys(history, { ...model, keyed: false }, budget, options);
+  return reconcileKeyings(result, validityOf(unsplit));
 }
 
 /** Reads are ignored while refusals are checked, since a stale one would make a correct refusal look wrong. */
@@ -110,9 +111,6 @@ async function lookBehindKnown<State>(
   return 'refusal' in checked ? hidden : violationBehind(known, withoutReads, checked.verdicts, budget);
 }
 
-const splitNote =
-  'the history was split by key (set keyed: false in the model if a call affects other keys, or keyed: true if none does)';
-
 /** Whether the history is certainly linearizable. A violation is not explained, which saves time. */
 export async function isLinearizable(
   history: History,
@@ -134,6 +132,12 @@ type KeyOutcome<State> = CheckedKeys<State> | { readonly refusal: string };
 
 function isEachKeyValid<State>(checked: KeyOutcome<State>): checked is CheckedKeys<State> {
   return !('refusal' in checked) && checked.verdicts.every(({ decision }) => decision.validity === 'valid');
+}
+
+function validityOf<State>(checked: KeyOutcome<State>): CheckResult['validity'] {
+  if (isEachKeyValid(checked)) return 'valid';
+  const verdicts = 'refusal' in checked ? [] : checked.verdicts;
+  return verdicts.some(({ decision }) => decision.validity === 'invalid') ? 'invalid' : 'unknown';
 }
 
 async function checkKeys<State>(

@@ -1,7 +1,7 @@
 // Tests a model with random calls. It steps through them, and checks on the resulting states every property that searches rely
 // on. Like any test, it can find faults but not prove their absence.
 
-import { type CustomModel, completeModel, withDefaults } from '../custom-model/complete-model.ts';
+import { type CustomModel, completeModel, statesOf, withDefaults } from '../custom-model/complete-model.ts';
 import { errorMessage } from '../error-message.ts';
 import type { Call, Result } from '../history/operation.ts';
 import { canonicalJson } from '../json.ts';
@@ -214,7 +214,7 @@ function tryAction<State>(
       `two states have the same key, ${before} and ${look(model, twin)}, but ${text(action)} has different outcomes`,
     );
   }
-  if (model.isObserver(call, result) && first.ok && after !== stateName(model, state))
+  if (model.isObserver(call, result) && first.ok && !isWithin(model, first.state, state))
     find(
       'observer changes',
       `${text(action)} is declared an observer, but changes ${before} to ${look(model, first.state)}`,
@@ -295,4 +295,10 @@ function text({ call, result }: Done): string {
   if (result.untold === true) return `${what} that failed without a value`;
   const answer = result.value === undefined ? 'no value' : canonicalJson(result.value);
   return `${what} that ${result.mismatch === true ? 'failed and found' : 'returned'} ${answer}`;
+}
+
+/** In a nondeterministic model, an observer may rule out some of the possible states, but may not add one. */
+function isWithin(model: Model<unknown>, after: unknown, before: unknown): boolean {
+  const possible = new Set(statesOf(before).map((state) => model.key(state)));
+  return statesOf(after).every((state) => possible.has(model.key(state)));
 }

@@ -4,6 +4,7 @@
 import { budget } from '../checker.ts';
 import { asMissing } from '../consistency/missing-data.ts';
 import { type CustomModel, completeModel } from '../custom-model/complete-model.ts';
+import { keyedQuestion } from '../custom-model/missing-keyed.ts';
 import { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
 import { fromAnyState } from '../linearizability/any-state.ts';
@@ -82,6 +83,7 @@ export class OnlineChecker<State> implements LiveChecker {
       return this.#stop('unknown', `cannot be checked: operation ${op.index} is ${op.f}, but ${why}`);
     }
     const keyState = this.#stateOf(this.#model.keyed ? op.key : undefined);
+    if (this.#model.isKeyedByDefault && this.#keys.size > 1) return this.#stop('unknown', keyedQuestion);
     keyState.ops.push(op);
     if (++this.#size > this.#options.kept) this.#dropOlderOps();
     if (op.type !== 'invoke') {

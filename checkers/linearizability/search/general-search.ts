@@ -11,6 +11,7 @@ import { Effort } from './effort.ts';
 import { search } from './layered-search.ts';
 import { searchInTurns } from './take-turns.ts';
 import { timelineOf } from './timeline.ts';
+import { ObserverChangedState } from './transitions.ts';
 
 /** The number of configurations kept in each layer. */
 const INITIAL_BEAM_WIDTH = 6;
@@ -25,10 +26,23 @@ export const generalSearch: Algorithm = { name: 'search', applies: () => true, d
 
 function decide<State>(subhistory: Subhistory<State>, limits: Limits): Decision {
   const simplify = subhistory.model.type?.simplify;
-  if (simplify === undefined) return searchRows(subhistory, limits);
+  if (simplify === undefined) return searchWithObservers(subhistory, limits);
   const effort = new Effort(limits.budget, Infinity);
   const poll = (): void => effort.spend(1);
   return effort.decide(() => searchRows(simplify(subhistory.operations(), poll), limits));
+}
+
+/** Observers speed up the search, but if one turns out to change the state, only those without a result still count as such. */
+function searchWithObservers<State>(subhistory: Subhistory<State>, limits: Limits): Decision {
+  try {
+    return searchRows(subhistory, limits);
+  } catch (error) {
+    if (!(error instanceof ObserverChangedState)) throw error;
+    const { model } = subhistory;
+    const isObserver: typeof model.isObserver = (call, result) =>
+      result === undefined && model.isObserver(call, result);
+    return searchRows(subhistoryOf({ ...model, isObserver }, subhistory.operations()), limits);
+  }
 }
 
 function searchRows<State>(subhistory: Subhistory<State>, limits: Limits): Decision {

@@ -1,7 +1,7 @@
 // The operations of a subhistory in the form that the search uses: events in order, equal calls grouped into classes,
 // and for each operation a bit that represents it in a configuration while it is open.
 
-import type { Operation } from '../../history/operation.ts';
+import type { Call, Operation, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json } from '../../json.ts';
 import type { Done, Model } from '../../model.ts';
 import { type Moves, NEVER, positionsOf, type Subhistory } from '../subhistory.ts';
@@ -121,16 +121,16 @@ function nameOfMove({ needs, leaves, completed, states }: Moves, row: number): n
   return 2 * move + (completed[row] === NEVER ? 1 : 0);
 }
 
-function nameOfCall({ call: { f, key = '', value }, result }: Operation): string {
-  const outcome =
-    result === undefined
-      ? 'crashed'
-      : `${textOf(result.value)}${result.mismatch === true ? '!' : ''}${result.untold === true ? '?' : ''}`;
-  return `${f}\n${key}\n${textOf(value)}\n${outcome}`;
+/** Covers every member, because a custom model may read the extra fields of a call and its result. */
+function nameOfCall({ call, result }: Operation): string {
+  return `${textOf(call)}\n${result === undefined ? 'crashed' : textOf(result)}`;
 }
 
-function textOf(value: Json | undefined): string {
-  return value === undefined ? '' : canonicalJson(value);
+function textOf(members: Call | Result): string {
+  let text = '';
+  for (const [name, value] of Object.entries(members))
+    if (value !== undefined) text += `${name}\n${canonicalJson(value as Json)}\n`;
+  return text;
 }
 
 function callClass<State>(model: Model<State>, { call, result }: Operation): CallClass {

@@ -2,9 +2,15 @@
 
 import type { Model } from '../../model.ts';
 import type { Effort } from './effort.ts';
-import type { CallClass, Timeline } from './timeline.ts';
+import { type CallClass, OBSERVER, type Timeline } from './timeline.ts';
 
 export const ILLEGAL = -1;
+
+/**
+ * Thrown if an observer changes the state. In a nondeterministic model it can, by ruling out some of the possible states. A search
+ * that has not met this is sound, since an observer that it placed later could only have ruled out more.
+ */
+export class ObserverChangedState extends Error {}
 
 const CACHE_ENTRY_SIZE = 3;
 const MAX_CACHE_BITS = 16;
@@ -43,15 +49,16 @@ export class Transitions<State> {
     return number;
   }
 
-  /** The state after the call, or ILLEGAL. */
+  /** The state after the call, or ILLEGAL. Throws {@link ObserverChangedState}. */
   after(state: number, index: number): number {
     const cache = this.#cache;
     const at =
       CACHE_ENTRY_SIZE * (Math.imul(Math.imul(state, 0x9e3779b1) + index, 0x85ebca6b) >>> this.#shift);
     if (cache[at] === state && cache[at + 1] === index + 1) return cache[at + 2] as number;
-    const { call, result } = (this.#classes[index] as CallClass).call;
-    const step = this.#model.step(this.#states[state] as State, call, result);
+    const { call: done, kind } = this.#classes[index] as CallClass;
+    const step = this.#model.step(this.#states[state] as State, done.call, done.result);
     const after = step.ok ? this.number(step.state) : ILLEGAL;
+    if (kind === OBSERVER && after !== ILLEGAL && after !== state) throw new ObserverChangedState();
     cache[at] = state;
     cache[at + 1] = index + 1;
     cache[at + 2] = after;
