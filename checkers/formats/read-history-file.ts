@@ -8,6 +8,7 @@ import { FormatError, HistoryFileError } from '../history/history-file-error.ts'
 import type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
 import { bare } from '../json-errors.ts';
 import { openFile } from '../open-file.ts';
+import { Reading } from '../readings/reading.ts';
 import { FileDecoder } from './decode-file.ts';
 import { LineEnds } from './line-ends.ts';
 import { EdnLines } from './lines/edn-lines.ts';
@@ -272,10 +273,23 @@ class Source {
         lines.end();
         return lines.history.end(format);
       }
-      const history = this.#open(format);
-      readers[format]({ bytes: this.#takeBuffered() }, history);
-      return history.end(format);
+      const file = { bytes: this.#takeBuffered() };
+      const asked = new Reading();
+      const loaded = this.#readWhole(format, file, asked);
+      if (asked.open.size === 0) return loaded;
+      const reread = (reading: Reading): LoadedHistory => {
+        const again = this.#withErrorContext(() => this.#readWhole(format, file, reading));
+        return again.reread?.(reading) ?? again;
+      };
+      return { ...loaded, reread };
     });
+  }
+
+  #readWhole(format: keyof typeof readers, file: { bytes: Buffer }, reading: Reading): LoadedHistory {
+    const history = this.#open(format);
+    history.reading = reading;
+    readers[format](file, history);
+    return history.end(format);
   }
 
   #open(format: FormatName): ImportedHistory {

@@ -3,6 +3,7 @@
 import type { FormatName } from '../formats/registry.ts';
 import type { Ignored } from '../ignored.ts';
 import type { Json } from '../json.ts';
+import type { Reading } from '../readings/reading.ts';
 import type { History } from './history.ts';
 import type { HistoryFileError } from './history-file-error.ts';
 
@@ -27,6 +28,8 @@ export interface LoadedHistory {
   readonly lineOf?: (event: number) => number;
   /** @internal The calls show that null stands for an absent key. */
   readonly isNullAbsent?: true;
+  /** @internal Present if the file's text leaves a question open. Reads it again, with the answers of a reading. */
+  readonly reread?: (reading: Reading) => LoadedHistory;
   /** Why this history cannot be checked. It can still be converted. */
   readonly ambiguity?: HistoryFileError;
 }

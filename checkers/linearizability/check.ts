@@ -135,9 +135,10 @@ function isEachKeyValid<State>(checked: KeyOutcome<State>): checked is CheckedKe
 }
 
 function validityOf<State>(checked: KeyOutcome<State>): CheckResult['validity'] {
-  if (isEachKeyValid(checked)) return 'valid';
-  const verdicts = 'refusal' in checked ? [] : checked.verdicts;
-  return verdicts.some(({ decision }) => decision.validity === 'invalid') ? 'invalid' : 'unknown';
+  if ('refusal' in checked) return 'unknown';
+  const validities = new Set(checked.verdicts.map(({ decision }) => decision.validity));
+  if (validities.has('invalid')) return 'invalid';
+  return validities.has('unknown') ? 'unknown' : 'valid';
 }
 
 async function checkKeys<State>(

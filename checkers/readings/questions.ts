@@ -55,6 +55,24 @@ const table = {
     assumption: 'a poll with no recorded result may have received records',
     isTried: 'always',
   },
+  timeOrder: {
+    text: 'is the order of events that of the lines, or that of the times?',
+    answers: ['line-order', 'time-order'],
+    assumption: 'the times give the order of events',
+    isTried: 'always',
+  },
+  numbersAreText: {
+    text: 'are they one number, or different strings?',
+    answers: ['cells-are-numbers', 'cells-are-text'],
+    assumption: 'the values are strings',
+    isTried: 'always',
+  },
+  spacesAreText: {
+    text: 'is the space part of it?',
+    answers: ['spaces-are-padding', 'spaces-are-text'],
+    assumption: 'spaces around a key or a value are part of it',
+    isTried: 'always',
+  },
   queue: {
     text: 'are push and pop the calls of a stack or of a queue?',
     answers: ['stack', 'queue'],

@@ -16,6 +16,7 @@ import { allowing } from '../plan/checks/allow-findings.ts';
 import { requireLevel } from '../plan/checks/require-level.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
+import { checkEachText } from './check-each-text.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 import { checkRecorded } from './check-recorded.ts';
 import { requestedMapper } from './requested-mapper.ts';
@@ -38,46 +39,57 @@ export async function checkHistoryFile(
   listener: CheckListener,
 ): Promise<TestRun> {
   const { model, checker, spec } = requested;
+  const isInferred = model === undefined && checker === undefined && spec === undefined;
   if (model !== undefined) await requestedModel(model);
-  else if (checker === undefined && spec === undefined) return inferModelAndCheck(path, requested, listener);
-  const recorded = await readRecorded(path, requested);
-  return checkRecorded(path, recorded, requested, listener);
+  const streamed = isInferred ? await checkLargeTransactionFile(path, requested, listener) : undefined;
+  if (streamed !== undefined) return streamed;
+  const check = isInferred ? inferModelAndCheck : checkRecorded;
+  return checkEachText(path, await readText(path, requested), requested, listener, (loaded, noting) =>
+    check(path, withFields(loaded, path, requested), requested, noting),
+  );
 }
 
-async function readRecorded(path: string, options: CheckFileOptions): Promise<LoadedHistory> {
+async function readText(path: string, options: CheckFileOptions): Promise<LoadedHistory> {
   const keepsFields = isModelFile(options.model ?? '');
   const read = { ...options.read, keepsFields, map: await requestedMapper(options.map) };
-  const loaded = await (path === standardStream
+  return path === standardStream
     ? readForConversion(process.stdin, inputName(path), read)
-    : readFileForConversion(path, read));
+    : readFileForConversion(path, read);
+}
+
+function withFields(
+  loaded: LoadedHistory,
+  path: string,
+  { model = '', checker }: CheckFileOptions,
+): LoadedHistory {
   // A custom checker sees all fields.
-  if (options.checker !== undefined) return loaded;
-  return keepsFields ? withCustomFields(loaded) : withKnownFields(loaded, inputName(path));
+  if (checker !== undefined) return loaded;
+  return isModelFile(model) ? withCustomFields(loaded) : withKnownFields(loaded, inputName(path));
+}
+
+/** Undefined for any other file, and if an option needs the whole history. */
+async function checkLargeTransactionFile(
+  path: string,
+  options: CheckFileOptions,
+  listener: CheckListener,
+): Promise<TestRun | undefined> {
+  if (path === standardStream) return undefined;
+  if (!existsSync(path))
+    throw new UsageError(`${path}: does not exist; give a run directory or a history file`);
+  const { read, allow, map, assume } = options;
+  const needsHistory = read.keyed === true || (read.format ?? allow ?? map ?? assume) !== undefined;
+  if (needsHistory || statSync(path).size <= largeFileBytes) return undefined;
+  const { checkTransactionLines } = await import('./check-transaction-file.ts');
+  return checkTransactionLines(path, options, listener);
 }
 
 /** Throws a UsageError if several models fit. */
 async function inferModelAndCheck(
   path: string,
+  recorded: LoadedHistory,
   options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<TestRun> {
-  if (path !== standardStream && !existsSync(path))
-    throw new UsageError(`${path}: does not exist; give a run directory or a history file`);
-  const { format, keyed } = options.read;
-  if (
-    format === undefined &&
-    options.allow === undefined &&
-    options.map === undefined &&
-    options.assume === undefined &&
-    keyed !== true &&
-    path !== standardStream &&
-    statSync(path).size > largeFileBytes
-  ) {
-    const { checkTransactionLines } = await import('./check-transaction-file.ts');
-    const run = await checkTransactionLines(path, options, listener);
-    if (run !== undefined) return run;
-  }
-  const recorded = await readRecorded(path, options);
   const loaded = { ...recorded, history: nameTransactions(recorded.history) };
   const { consistency, allow } = options;
   const checkAs = (checker: ObjectCheckerName, note: string): Promise<TestRun> => {

@@ -91,7 +91,9 @@ const finalRead = (fields: object, result?: unknown): Line =>
 it('concurrent transactions that write the same keys test write conflicts without a read', async () => {
   const [a, b, c, d] = jsonLines(txn(['w', 1, 1], ['w', 2, 1]), txn(['w', 1, 2], ['w', 2, 2])).split('\n');
   expect(await checkText([a, b, c, d, ''].join('\n'))).toMatch(/^UNKNOWN: nothing to check/);
-  expect(await checkText([a, c, b, d, ''].join('\n'))).toMatch(/^VALID.*4 writes unchecked/);
+  expect(await checkText([a, c, b, d, ''].join('\n'), '--assume line-order')).toMatch(
+    /^VALID.*4 writes unchecked/,
+  );
 });
 
 it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([

@@ -71,7 +71,7 @@ function linesOf(text: string): string[] {
 }
 
 function addAll(records: readonly MappedRecord[], mayHaveCommas: boolean, history: ImportedHistory): void {
-  applyTableRules(records, mayHaveCommas, history.notes);
+  applyTableRules(records, mayHaveCommas, history.notes, history.reading);
   for (const { line, fields } of records) history.addRecord(fields, { line, column: 1 });
 }
 

@@ -1,6 +1,7 @@
 // The strings that `--map` takes from a row or a line mean what they would mean in the cells of a table.
 
 import { isJsonObject, type Json } from '../../json.ts';
+import type { Reading } from '../../readings/reading.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { roleOf } from '../fields/field-roles.ts';
 import { isErrorCell, outcomes, queryFunctions, type ValueCell, valuesOf } from '../table/table-calls.ts';
@@ -22,6 +23,7 @@ export function applyTableRules(
   records: readonly MappedRecord[],
   mayHaveCommas: boolean,
   notes: string[],
+  reading: Reading,
 ): void {
   const allNames = new Set<string>();
   for (const { fields } of records) for (const name of fields.keys()) allNames.add(name);
@@ -47,7 +49,7 @@ export function applyTableRules(
       else if (!texts.includes(name)) fields.set(name, fieldValue(value));
     }
   }
-  const read = valuesOf(values, mayHaveCommas, undefined, notes);
+  const read = valuesOf(values, mayHaveCommas, undefined, notes, reading);
   for (const [at, { fields, name, f, value }] of values.entries()) {
     const typed = read[at];
     const error = nameOf('error') || 'error';

@@ -13,6 +13,7 @@ import { ProcessRenumbering } from '../../history/process-lives.ts';
 import { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { bare, quoted } from '../../json-errors.ts';
+import { Reading } from '../../readings/reading.ts';
 import { OperationPlaces } from '../readers/operation-places.ts';
 import type { Mapping } from '../records/map-records.ts';
 import { formOf, isAmbiguousRecord, isWholeCall, type RecordForm } from '../records/record-form.ts';
@@ -20,6 +21,7 @@ import type { FormatName } from '../registry.ts';
 import { Timestamps } from '../table/timestamps.ts';
 import { type Fields, type ImportedOperation, importOperation, marks } from './imported-operation.ts';
 import type { CodeStyle } from './imported-value.ts';
+import { askingAboutOrder, backwardNote } from './time-order.ts';
 
 export class ImportedHistory {
   readonly #name: string;
@@ -27,6 +29,8 @@ export class ImportedHistory {
   /** Assumptions of the reader, one sentence each. */
   readonly notes: string[] = [];
   readonly ignored = new IgnoredCounts();
+  /** Answers the questions that a reader comes across. */
+  reading = new Reading();
   /** See `ReadOptions.map`. */
   mapping: Mapping | undefined;
   readonly renumbering = new ProcessRenumbering();
@@ -43,6 +47,7 @@ export class ImportedHistory {
   /** The index of the last op in the file minus its position in the history. */
   #indexOffset = 0;
   #isRenumbered = false;
+  #hasIndices = false;
   #truncated: LoadedHistory['truncated'];
   /** Undefined until a record decides it; null if records are events. */
   #form: RecordForm | null | undefined;
@@ -103,7 +108,7 @@ export class ImportedHistory {
       if (this.builder.length === 0) this.#readMark(fields.get(marks.keyed));
       this.#checkIndex(op.index);
       this.startAt(place);
-      op.time = this.#times.next(op.time, this.builder.lastTime);
+      op.time = this.#times.next(op.time, this.builder.lastTime, this.builder.length);
       const isUnnamed = op.process === '';
       const overlaps = this.renumbering.whileOpen.count;
       if (typeof op.process === 'string') this.#resolveNamedProcess(op, op.process, place);
@@ -147,7 +152,9 @@ export class ImportedHistory {
     const now = time < before ? before : time;
     const brokenRule = builder.appendNumbers(type, process, now, f, key, node, value, error, found);
     if (brokenRule !== undefined) return false;
-    if (time < before || time === -1) this.#times.next(time === -1 ? undefined : time, before);
+    if (time < before || time === -1)
+      this.#times.next(time === -1 ? undefined : time, before, builder.length - 1);
+    if (index !== -1) this.#hasIndices = true;
     if (offset !== 0 || this.#indexOffset !== 0) this.#setOffset(offset, index !== -1);
     return true;
   }
@@ -209,7 +216,7 @@ export class ImportedHistory {
     if (this.#keyed === true || keyedBy !== undefined) history = this.#split(history);
     const ambiguity = this.style === 'own' ? undefined : this.#ambiguousNil(history);
     const ignored = this.ignored.list();
-    return {
+    const loaded: LoadedHistory = {
       history,
       format,
       notes,
@@ -220,6 +227,9 @@ export class ImportedHistory {
       ...(this.#truncated === undefined ? {} : { truncated: this.#truncated }),
       ...(ambiguity === undefined ? {} : { ambiguity }),
     };
+    // An index states the order, as in Jepsen's files, whose times often go back a little.
+    const { missing, backward } = this.#times;
+    return this.#hasIndices || missing > 0 ? loaded : askingAboutOrder(loaded, backward);
   }
 
   error(message: string, place: Place | undefined): HistoryFileError {
@@ -246,6 +256,7 @@ export class ImportedHistory {
       this.#indexOffset--;
       return;
     }
+    this.#hasIndices = true;
     const before = position - 1 + this.#indexOffset;
     if (position > 0 && index <= before) {
       throw new FormatError(
@@ -321,7 +332,7 @@ export class ImportedHistory {
 
   #notes(): string[] {
     const notes: string[] = [];
-    const { missing, backward: back } = this.#times;
+    const { missing } = this.#times;
     if (this.hasSessionsOnly) {
       notes.push('the history has session order but no real-time order, so real-time levels are not checked');
     } else if (missing > 0) {
@@ -329,10 +340,7 @@ export class ImportedHistory {
       const which = missing === this.builder.length ? 'no op has a time' : some;
       notes.push(`${which}, so line order is used`);
     }
-    if (back > 0)
-      notes.push(
-        `${back === 1 ? '1 timestamp goes' : `${back} timestamps go`} backward, so line order is used`,
-      );
+    if (this.#times.backward.size > 0) notes.push(backwardNote(this.#times.backward.size));
     if (this.#isRenumbered) notes.push('indices are renumbered from 0');
     const { afterInfo, whileOpen, names } = this.renumbering;
     const unnamed = names.has('') ? 'ops without a process are treated as coming from one client' : undefined;

@@ -11,10 +11,15 @@ import { queryFunctions } from './table-calls.ts';
 /** Larger client numbers are treated as names. */
 const maxClientNumber = 999_999_999;
 
+/** These continue where the last call of their process ended, so they must not move to another process. */
+const cursorFunctions = ['poll', 'watch', 'list'];
+
 /** The state of a client's processes. */
 interface Client {
   /** The processes that can make the next call. */
   readonly idle: number[];
+  /** The process of the first call, which later calls prefer, so that its session stays whole. */
+  main?: number;
   /** The last call if it never completed, otherwise -1. */
   unanswered: number;
 }
@@ -58,7 +63,8 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     const ext = calls.ext.size === 0 ? undefined : calls.ext.get(call);
     if (ext !== undefined) history.builder.setLastExt(ext);
   };
-  const events = sortEvents(calls);
+  const hasOrderedCalls = cursorFunctions.some((name) => f.includes(dictionary.intern(name)));
+  const events = sortEvents(calls, { hasOrderedCalls });
   history.builder.reserve(events.length);
   for (const event of events) {
     const call = event >>> 1;
@@ -71,12 +77,14 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     }
     if (event % 2 === 1) {
       add(call, type[call]!, end[call]!);
-      client.idle.push(processes[call]!);
+      if (processes[call] === client.main) client.idle.push(processes[call]!);
+      else client.idle.unshift(processes[call]!);
       continue;
     }
     const time = calls.start[call]!;
     if (client.unanswered !== -1) add(client.unanswered, INFO, time);
     processes[call] = name === nemesis ? NEMESIS : (client.idle.pop() ?? next++);
+    client.main ??= processes[call]!;
     client.unanswered = Number.isNaN(end[call]!) && name !== ABSENT ? call : -1;
     add(call, INVOKE, time);
   }

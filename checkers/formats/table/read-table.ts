@@ -1,5 +1,5 @@
 // Reads histories from tables, such as database, spreadsheet or log exports. With one operation per row, the
-// rows may be in any order, because the times give the order. With one event per row, row order matters.
+// rows may be in any order, because the times give the order. With one event per row, they are read like lines of JSON.
 
 import { Buffer, isUtf8 } from 'node:buffer';
 import { requireHeapSpace } from '../../budget/heap-limit.ts';
@@ -15,9 +15,10 @@ import { marks } from '../rules/imported-operation.ts';
 import { importValue } from '../rules/imported-value.ts';
 import { addCalls, indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, cellValue } from './call-columns.ts';
+import { withMeantSpaces } from './meant-spaces.ts';
 import { scanTable } from './scan-table.ts';
 import { callsOf, type TableCall, valuesOf, withAllFields } from './table-calls.ts';
-import type { TimeColumn } from './table-columns.ts';
+import { columnsOf, type TimeColumn } from './table-columns.ts';
 import { checkExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
 import { type Row, rowsOf } from './table-rows.ts';
@@ -38,7 +39,7 @@ const bytesPerRow = 300;
  * calls take as much memory again.
  */
 export function readTable(file: { bytes: Buffer }, history: ImportedHistory): void {
-  const { notes } = history;
+  const { notes, reading } = history;
   const scanned = history.keepsFields ? undefined : scanCalls(file.bytes, history);
   if (scanned !== undefined) {
     file.bytes = Buffer.alloc(0);
@@ -48,14 +49,14 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   const text = textOf(file.bytes, notes);
   const layout = layoutOf(text);
   if (layout === undefined) throw missingHeaderError(text);
-  const rows = dataRows(text, layout);
+  const rows = withMeantSpaces(dataRows(text, layout), layout, reading);
   if (!history.keepsFields) checkExtras(layout, rows, history.ignored);
   const { start, end, time } = layout.columns;
   const columns = [start, end, time].filter((column) => column !== undefined);
   const hasCommas = commasInTimes(layout, rows, columns);
   const known = callsOf(layout, rows, fieldValue);
   const calls = history.keepsFields ? withAllFields(known, layout, cellValue) : known;
-  const values = valuesOf(calls, layout.separator === ';', hasCommas, notes);
+  const values = valuesOf(calls, layout.separator === ';', hasCommas, notes, reading);
   if (start === undefined || end === undefined)
     addEvents(calls, values, time as TimeColumn, hasCommas === true, history);
   else addWholeCalls(calls, values, { start, end }, hasCommas === true, history);
@@ -112,7 +113,11 @@ function missingHeaderError(text: string): FormatError {
 export function dataRows(text: string, { separator, header }: Omit<TableLayout, 'columns'>): Row[] {
   const columns = header.cells.length;
   requireHeapSpace(linesIn(text) * bytesPerRow);
-  const rows = [...rowsOf(text, separator)].filter((row) => row.line > header.line && !isFooter(row));
+  // A key such as #general may come first. Before a process, a function or a time, the # can only comment out the row.
+  const startsWithText = !startsWithSyntax(header.cells);
+  const isData = (cells: readonly string[]): boolean =>
+    startsWithText && cells.length >= columns && cells.some((cell) => /^\d/.test(cell));
+  const rows = [...rowsOf(text, separator, isData)].filter((row) => row.line > header.line && !isFooter(row));
   for (const { line, cells } of rows) {
     const isTooLong = cells.slice(columns).some((cell) => cell !== '');
     if (cells.length >= columns && !isTooLong) continue;
@@ -121,6 +126,11 @@ export function dataRows(text: string, { separator, header }: Omit<TableLayout, 
     throw new FormatError(`${found}; expected ${columns}, as in the header${hint}`, { line });
   }
   return rows;
+}
+
+function startsWithSyntax(names: readonly string[]): boolean {
+  const { roles, start, end, time } = columnsOf(names.map((name) => name.replace(/^# */, '')));
+  return [roles.get('process'), roles.get('f'), roles.get('type'), start?.at, end?.at, time?.at].includes(0);
 }
 
 function linesIn(text: string): number {
@@ -225,11 +235,10 @@ function addEvents(
 ): void {
   const likely = likelyUnit(longestOf(calls, column));
   const times = new TimeReader(column.unit ?? (likely === 'ms' ? 'ns' : likely), hasCommas);
-  let first: bigint | undefined;
+  const nanos = calls.map(({ cells, line }) => times.read(cells[column.at] ?? '', column, line));
+  const first = nanos.reduce((min, each) => (each < min ? each : min), nanos[0] ?? 0n);
   for (const [at, call] of calls.entries()) {
-    const now = times.read(call.cells[column.at] ?? '', column, call.line);
-    first ??= now;
-    const time = Math.max(0, Number(now - first));
+    const time = Number(nanos[at]! - first);
     const { client, type = '', error } = call;
     addOp(call, { process: processOf(client), type, time, value: values[at], error }, history);
   }

@@ -196,6 +196,7 @@ class TableScanner {
     let at = this.#at;
     if (specialLineStarts.includes(bytes[at]!)) throw new UnsupportedTable();
     for (let column = 0; ; column++) {
+      const begin = at;
       at = this.#skipBlanks(at);
       let from = at;
       let to = at;
@@ -216,6 +217,8 @@ class TableScanner {
           at++;
         to = at;
         while (to > from && (bytes[to - 1] === space || bytes[to - 1] === tab)) to--;
+        // Unless the header has them too, the spaces may be part of a value.
+        if (to - from < at - begin && this.#layout.header.padded === undefined) throw new UnsupportedTable();
         // Other characters may count as white space.
         if (to > from && (mayBeSpace(bytes[from]!) || mayBeSpace(bytes[to - 1]!)))
           throw new UnsupportedTable();
@@ -324,7 +327,8 @@ class TableScanner {
 
   #functionOf(cell: number): number {
     const name = this.#text(cell).toLowerCase();
-    if (name === '' || outcomes.has(name)) throw new UnsupportedTable();
+    // The type of an appended value depends on the reads.
+    if (name === '' || name === 'append' || outcomes.has(name)) throw new UnsupportedTable();
     return this.#dictionary.intern(name);
   }
 
@@ -375,6 +379,10 @@ class TableScanner {
       mayHaveCommas,
       mayHaveCommas && !this.#hasDecimals ? undefined : false,
     );
+    // Whether two spellings of a number are one value depends on the calls that have them.
+    const integers = [...new Set(value)].filter((cell) => cell < ABSENT);
+    const spellings = [...cells, ...integers.map((cell) => ({ line: 0, value: this.#text(cell) }))];
+    if (cells.length > 0 && reader.findMerged(spellings) !== undefined) throw new UnsupportedTable();
     const areStrings = typeof reader.read({ line: 0, value: '1' }) === 'string';
     const valueOf = memo((cell) =>
       dictionary.intern(importValue(reader.read({ line: 0, value: this.#text(cell) }))),

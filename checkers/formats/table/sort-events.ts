@@ -7,8 +7,13 @@ import type { CallColumns } from './call-columns.ts';
 
 type TimeOf = (event: number) => number;
 
-/** The events in order: `2 * i` is the start of call `i`, and `2 * i + 1` its end. */
-export function sortEvents(calls: CallColumns): Uint32Array {
+export type TimedCalls = Pick<CallColumns, 'client' | 'key' | 'start' | 'end'>;
+
+/**
+ * The events in order: `2 * i` is the start of call `i`, and `2 * i + 1` its end. A client's calls that all start and end at one time
+ * count as concurrent, unless `hasOrderedCalls` says that they were made in the order of their numbers.
+ */
+export function sortEvents(calls: TimedCalls, { hasOrderedCalls = false } = {}): Uint32Array {
   const { start, end } = calls;
   const timeOf = (event: number): number => (event % 2 === 0 ? start : end)[event >>> 1]!;
   const events = new Uint32Array(2 * start.length);
@@ -30,7 +35,8 @@ export function sortEvents(calls: CallColumns): Uint32Array {
       continue;
     }
     const tied = order.subarray(from, to);
-    if (ranks === undefined && hasNextCall(tied, calls.client)) ranks = ranksOf(calls, order);
+    if (ranks === undefined && hasNextCall(tied, calls.client))
+      ranks = ranksOf(calls, order, hasOrderedCalls);
     tied.sort((a, b) => rankOf(a) - rankOf(b) || a - b);
   }
   return order;
@@ -92,13 +98,21 @@ function radixSort(events: Uint32Array, timeOf: TimeOf): Uint32Array {
   return sorted;
 }
 
+/** The order of a client's events at one time. An instant call starts and ends at that time. */
+const tieRanks = { earlierEnd: 1, instantStart: 2, instantEnd: 3, laterStart: 4 };
+
 /**
  * Ranks a client's back-to-back calls, where one starts at the time at which the other ends. Other starts at
  * that time come before them, and other ends after them. Ranking several clients would impose an order
  * between their calls, so only one client is ranked per time and key.
  */
-function ranksOf(calls: CallColumns, events: Uint32Array): ReadonlyMap<number, number> {
-  const { key, start } = calls;
+function ranksOf(
+  calls: TimedCalls,
+  events: Uint32Array,
+  hasOrderedCalls: boolean,
+): ReadonlyMap<number, number> {
+  const { key, start, end } = calls;
+  const isInstant = (call: number): boolean => start[call] === end[call];
   const ranks = new Map<number, number>();
   const owners = new Map<string, number>();
   for (const [name, after] of adjacentCalls(calls, events)) {
@@ -106,8 +120,11 @@ function ranksOf(calls: CallColumns, events: Uint32Array): ReadonlyMap<number, n
       const slots = [key[one], key[two]].map((each) => `${start[two]} ${each}`);
       if (slots.some((slot) => (owners.get(slot) ?? name) !== name)) continue;
       for (const slot of slots) owners.set(slot, name);
-      ranks.set(2 * one + 1, ranks.size + 1);
-      ranks.set(2 * two, ranks.size + 1);
+      if (hasOrderedCalls) ranks.set(2 * one + 1, ranks.size + 1).set(2 * two, ranks.size + 1);
+      else {
+        ranks.set(2 * one + 1, isInstant(one) ? tieRanks.instantEnd : tieRanks.earlierEnd);
+        ranks.set(2 * two, isInstant(two) ? tieRanks.instantStart : tieRanks.laterStart);
+      }
     }
   }
   return ranks;
@@ -115,7 +132,7 @@ function ranksOf(calls: CallColumns, events: Uint32Array): ReadonlyMap<number, n
 
 /** Pairs of calls, by client, the second of which starts at the time at which the first ends. `events` are sorted by time. */
 function adjacentCalls(
-  { client, start, end }: CallColumns,
+  { client, start, end }: TimedCalls,
   events: Uint32Array,
 ): ReadonlyMap<number, readonly (readonly [number, number])[]> {
   const pairs = new Map<number, [number, number][]>();

@@ -5,6 +5,7 @@ import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField, type Op } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
+import type { Reading } from '../../readings/reading.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { conditionalCalls, roleOf } from '../fields/field-roles.ts';
 import { type ResultCells, resultWins } from './query-results.ts';
@@ -177,6 +178,7 @@ export function valuesOf(
   mayHaveCommas: boolean,
   hasCommas: boolean | undefined,
   notes: string[],
+  reading: Reading,
 ): (Json | undefined)[] {
   const withArguments = new Set(
     calls.flatMap(({ f, value }) =>
@@ -195,11 +197,25 @@ export function valuesOf(
     (call) => isAbsent(call) && call.value !== '' && queryFunctions.has(call.f),
   );
   checkPlaceholders(placeholders, given, notes);
-  const reader = new ValueReader(given, mayHaveCommas, hasCommas);
+  const typed = new ValueReader(given, mayHaveCommas, hasCommas, appendsStrings(given));
+  const merged = typed.findMerged(given.filter(({ f }) => !queryFunctions.has(f)));
+  const example = merged?.map(({ line, value }) => `line ${line} has ${bare(value)}`).join(', and ');
+  const isText = example !== undefined && reading.assumes('numbersAreText', example);
+  const reader = isText ? new ValueReader(given, mayHaveCommas, hasCommas, true) : typed;
   return calls.map((call) => {
     if (isAbsent(call) || isUnanswered(call)) return undefined;
     return call.client === 'nemesis' ? call.value : reader.read(call);
   });
+}
+
+/** Appends build a string, even of digits, if a read returns something other than a list. */
+function appendsStrings(cells: readonly ValueCell[]): boolean {
+  const results = cells.filter(({ f }) => queryFunctions.has(f));
+  return (
+    cells.some(({ f }) => f === 'append') &&
+    results.length > 0 &&
+    !results.some(({ value }) => /^[[({]/.test(value))
+  );
 }
 
 /** A read of a placeholder such as NULL is a read of an absent key. If the same text was also written, its meaning is ambiguous. */

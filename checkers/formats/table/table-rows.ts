@@ -7,13 +7,22 @@ export interface Row {
   readonly line: number;
   /** Trimmed, except for quoted cells. */
   readonly cells: readonly string[];
+  /** By column, the cells that were trimmed, as they were written. */
+  readonly padded?: readonly (string | undefined)[];
 }
 
 /** Further distinct cells are times and values, most of which occur only once. */
 const maxInternedCells = 10_000;
 
-/** All rows except empty rows, comments and the rule between header and data. Throws a FormatError. */
-export function* rowsOf(text: string, separator: string): Generator<Row> {
+/**
+ * All rows except empty rows, comments and the rule between header and data. `isData` overrules the look of a comment. Throws a
+ * FormatError.
+ */
+export function* rowsOf(
+  text: string,
+  separator: string,
+  isData = (_cells: readonly string[]) => false,
+): Generator<Row> {
   let line = 1;
   /** Equal cells share their text, which halves the memory of a large table. */
   const known = new Map<string, string>();
@@ -27,9 +36,11 @@ export function* rowsOf(text: string, separator: string): Generator<Row> {
   for (let at = 0; at < text.length;) {
     const begin = line;
     cells.length = 0;
+    let padded: string[] | undefined;
     // A comment may have unbalanced quotes.
     if (text.startsWith('# ', at)) while (at < text.length && !isLineEnd(text[at])) at++;
     for (let isLast = false; !isLast;) {
+      const begun = at;
       at = skipBlanks(text, at, separator);
       let cell: string;
       if (text[at] === '"') {
@@ -44,9 +55,10 @@ export function* rowsOf(text: string, separator: string): Generator<Row> {
             line,
           });
       } else {
-        const begun = at;
         while (at < text.length && text[at] !== separator && !isLineEnd(text[at])) at++;
-        cell = text.slice(begun, at).trim();
+        const written = text.slice(begun, at);
+        cell = written.trim();
+        if (cell !== written) (padded ??= [])[cells.length] = written;
       }
       cells.push(intern(cell));
       isLast = text[at] !== separator;
@@ -55,8 +67,10 @@ export function* rowsOf(text: string, separator: string): Generator<Row> {
     at += text.startsWith('\r\n', at) ? 2 : 1;
     line++;
     // Copy the row, because an array that has grown has unused capacity.
-    if (cells.some((each) => each !== '') && !isComment(cells) && !isRule(cells))
-      yield { line: begin, cells: cells.slice() };
+    if (cells.some((each) => each !== '') && (!isComment(cells) || isData(cells)) && !isRule(cells))
+      yield padded === undefined
+        ? { line: begin, cells: cells.slice() }
+        : { line: begin, cells: cells.slice(), padded };
   }
 }
 

@@ -19,6 +19,14 @@ export function isPlaceholder(text: string): boolean {
   return placeholderPattern.test(text);
 }
 
+/** Whether the cell can only be a string. */
+export function isPlainText(text: string): boolean {
+  return (
+    !/^(?:$|["[{(])/.test(text) &&
+    ![numberPattern, decimalComma, booleanPattern, placeholderPattern].some((each) => each.test(text))
+  );
+}
+
 const closers: ReadonlyMap<string, string> = new Map([
   ['"', '"'],
   ['[', ']'],
@@ -35,9 +43,12 @@ export class ValueReader {
   #hasCommas = false;
 
   /**
-   * `hasCommas`: whether the times of the table have a decimal comma; undefined if they have no decimals. Throws a FormatError.
+   * `hasCommas`: whether the times of the table have a decimal comma; undefined if they have no decimals. `isText`: whether the
+   * values are strings, whatever they look like. Throws a FormatError.
    */
-  constructor(cells: Iterable<Cell>, mayHaveCommas: boolean, hasCommas: boolean | undefined) {
+  constructor(cells: Iterable<Cell>, mayHaveCommas: boolean, hasCommas: boolean | undefined, isText = false) {
+    this.#isText = isText;
+    if (isText) return;
     let comma: Cell | undefined;
     let point: Cell | undefined;
     for (const cell of cells) {
@@ -57,6 +68,18 @@ export class ValueReader {
       `value is ${bare(point.value)} in a table with decimal commas, so the point could mark decimals or thousands; use one decimal separator throughout`,
       { line: point.line },
     );
+  }
+
+  /** Two of the cells that are different texts, but would be read as one number. */
+  findMerged(cells: Iterable<Cell>): readonly [Cell, Cell] | undefined {
+    const byNumber = new Map<number, Cell>();
+    for (const cell of this.#isText ? [] : cells) {
+      const number = /^-?\d/.test(cell.value) ? this.read(cell) : undefined;
+      if (typeof number !== 'number') continue;
+      const earlier = byNumber.getOrInsert(number, cell);
+      if (earlier.value !== cell.value) return [earlier, cell];
+    }
+    return undefined;
   }
 
   /** Throws a FormatError. */

@@ -1,22 +1,21 @@
-// Converts the times of a recording to integer nanoseconds that never decrease. The file gives the order of events, so a time
-// that is missing, goes back or has another unit changes no verdict.
+// Converts the times of a recording to integer nanoseconds that never decrease, in the order of the file.
 
 import type { Json } from '../../json.ts';
 
 export class Timestamps {
   /** The number of ops without a usable time. */
   missing = 0;
-  /** The number of timestamps that are earlier than the previous op's. */
-  backward = 0;
+  /** By the index of the op, the timestamps that are earlier than an earlier op's. */
+  readonly backward = new Map<number, number>();
   /** The first time, if times are too large for a number, such as nanoseconds since 1970. Others are relative to it. */
   #origin: bigint | undefined;
 
-  /** `before`: the time of the previous op in the history. */
-  next(time: Json | undefined, before: number): number {
+  /** `before`: the time of the op before `index` in the history. */
+  next(time: Json | undefined, before: number, index: number): number {
     const nanos = this.#nanosOf(time);
     if (nanos !== undefined && nanos >= before) return nanos;
     if (nanos === undefined) this.missing++;
-    else this.backward++;
+    else this.backward.set(index, nanos);
     return before;
   }
 
@@ -26,7 +25,7 @@ export class Timestamps {
     if (digits === undefined) return undefined;
     const nanos = BigInt(digits);
     this.#origin ??= nanos;
-    return nanos < this.#origin ? 0 : Number(nanos - this.#origin);
+    return Number(nanos - this.#origin);
   }
 }
 

@@ -1,0 +1,140 @@
+// Reading a file loses nothing: where its text has two meanings, both are checked.
+
+import { describe, expect, it } from 'vitest';
+import * as fc from '../../checkers/fast-check.fixture.ts';
+import { sampleSize } from '../../checkers/sample-size.fixture.ts';
+import { checkText } from './recorded-file.fixture.ts';
+
+const verdictOf = async (text: string, flags = '') =>
+  /^(?:\w+)/.exec(await checkText(text, flags))?.[0].toLowerCase();
+const table = (...rows: string[]) => ['client,op,key,value,start_ms,end_ms', ...rows].join('\n');
+
+async function expectQuestion(
+  text: string,
+  example: string,
+  verdicts: Record<string, string>,
+): Promise<void> {
+  const output = await checkText(text);
+  expect(output).toMatch(/^unknown/i);
+  expect(output).toContain(example);
+  for (const [answer, verdict] of Object.entries(verdicts)) {
+    expect(output).toContain(` ${verdict} with --assume ${answer}`);
+    expect(await verdictOf(text, `--assume ${answer}`)).toBe(verdict);
+  }
+}
+
+describe('a table', () => {
+  it.each(['#b', '//b'])('has operations on the key %s, though it comes first', async (key) => {
+    const rows = [
+      `${key},1,put,x,4,5`,
+      `${key},1,put,y,6,7`,
+      '#a comment, with commas',
+      `${key},2,get,x,8,9`,
+    ];
+    expect(await verdictOf(['key,client,op,value,start_ms,end_ms', ...rows].join('\n'))).toBe('invalid');
+  });
+
+  it.each([
+    ['1.1', '1.10'],
+    ['1000', '1e3'],
+  ])('asks whether %s and %s are one value, if both are written', async (one, other) => {
+    const writes = [`1,put,k,${one},0,1`, `1,put,k,${other},2,3`];
+    await expectQuestion(
+      table(...writes, `2,get,k,${one},4,5`),
+      `line 2 has ${one}, and line 3 has ${other}`,
+      {
+        'cells-are-numbers': 'valid',
+        'cells-are-text': 'invalid',
+      },
+    );
+    expect(await verdictOf(table(...writes, `2,get,k,${other},4,5`))).toBe('valid');
+    expect(await verdictOf(table(`1,put,k,${one},0,1`, `2,get,k,${other},4,5`))).toBe('valid');
+  });
+
+  it('appends digits to a string, or numbers to a list', async () => {
+    const appends = ['1,append,k,1,0,1', '1,append,k,2,2,3'];
+    expect(await verdictOf(table(...appends, '2,get,k,12,4,5'))).toBe('valid');
+    expect(await verdictOf(table(...appends, '2,get,k,21,4,5'))).toBe('invalid');
+    expect(await verdictOf(table(...appends, '2,read,k,"[1,2]",4,5'), '--model list')).toBe('valid');
+  });
+
+  it('asks whether spaces belong to a value, unless they align the header too', async () => {
+    const appends = table('1,append,k,a ,0,1', '1,append,k,b ,2,3', '2,get,k,a b ,4,5');
+    await expectQuestion(appends, 'line 2 has the cell "a "', {
+      'spaces-are-padding': 'invalid',
+      'spaces-are-text': 'valid',
+    });
+    const stale = table('1,put,k,a,0,1', '1,put,k,a ,2,3', '2,get,k,a,4,5');
+    expect(await verdictOf(stale)).toBe('unknown');
+    expect(await verdictOf(stale.replaceAll(',', ', '))).toBe('valid');
+    expect(await verdictOf(table('1,put,k,1 ,0,1', '2,get,k, 1,4,5'))).toBe('valid');
+  });
+
+  it('of a correct store is valid in any order of its rows, however coarse its times', async () => {
+    const call = fc.record({
+      client: fc.nat({ max: 1 }),
+      key: fc.constantFrom('a', 'b'),
+      isWrite: fc.boolean(),
+      wait: fc.nat({ max: 1 }),
+      length: fc.nat({ max: 1 }),
+      rank: fc.nat(),
+    });
+    const property = fc.property(fc.array(call, { minLength: 2, maxLength: 10 }), async (calls) => {
+      const stored = new Map([
+        ['a', 0],
+        ['b', 0],
+      ]);
+      let now = 0;
+      const rows = calls.map(({ client, key, isWrite, wait, length, rank }, at) => {
+        if (isWrite) stored.set(key, at + 1);
+        const start = now + wait;
+        now = start + length;
+        return { rank, row: [client, isWrite ? 'write' : 'read', key, stored.get(key), start, now].join() };
+      });
+      const finalReads = [...stored].map(([key, value]) => `2,read,${key},${value},99,100`);
+      fc.pre(calls.some(({ isWrite }) => isWrite));
+      const shuffled = rows.toSorted((a, b) => a.rank - b.rank).map(({ row }) => row);
+      expect(await verdictOf(table(...shuffled, ...finalReads), '--model register --initial 0')).toBe(
+        'valid',
+      );
+    });
+    await fc.assert(property, { numRuns: sampleSize(40, 500) });
+  });
+
+  it('keeps the order between instant calls and the calls around them', async () => {
+    const rows = ['0,write,k,1,0,1', '0,write,k,2,2,7', '0,read,k,2,7,7'];
+    expect(await verdictOf(table(...rows, '0,read,k,1,7,7'))).toBe('invalid');
+    expect(await verdictOf(table(...rows, '0,write,k,3,7,7', '0,read,k,2,7,9'))).toBe('invalid');
+  });
+});
+
+describe.each([0n, 1_700_000_000_000_000_000n])('logs that were joined, with times from %d', (origin) => {
+  const call = (process: number, f: string, value: number, start: number) =>
+    ['invoke', 'ok'].map((type, at) => {
+      const given = f === 'write' || type === 'ok' ? `,"value":${value}` : '';
+      return `{"type":"${type}","process":${process},"f":"${f}"${given},"time":${origin + BigInt(start + at)}}\n`;
+    });
+  const log = (...calls: string[][]) => calls.flat().join('');
+
+  it.each([1, 0])('are checked in both orders if the second has process %i', async (other) => {
+    const stale = log(call(0, 'write', 1, 1), call(0, 'read', 1, 7), call(other, 'write', 2, 3));
+    await expectQuestion(stale, 'backward on line 5', { 'line-order': 'valid', 'time-order': 'invalid' });
+    const correct = log(call(0, 'write', 2, 5), call(other, 'write', 1, 1), call(other, 'read', 2, 5));
+    await expectQuestion(correct, 'backward on line 3', { 'line-order': 'invalid', 'time-order': 'valid' });
+  });
+
+  it('get the verdict on which both orders agree', async () => {
+    expect(await verdictOf(log(call(0, 'write', 1, 5), call(0, 'read', 1, 7), call(1, 'write', 2, 1)))).toBe(
+      'valid',
+    );
+    const stale = [call(0, 'write', 1, 3), call(0, 'write', 2, 5), call(0, 'read', 1, 7)];
+    expect(await verdictOf(log(...stale, call(1, 'write', 3, 1)))).toBe('invalid');
+  });
+
+  it('follow their lines if those have indices', async () => {
+    const lines = [call(0, 'write', 1, 1), call(0, 'read', 1, 7), call(1, 'write', 2, 3)].flat();
+    expect(await verdictOf(lines.map((line, at) => line.replace('{', `{"index":${at},`)).join(''))).toBe(
+      'valid',
+    );
+  });
+});
