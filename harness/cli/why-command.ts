@@ -38,6 +38,7 @@ import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { exitCodeOf } from '../core/exit-codes.ts';
 import { shellWords } from '../core/process/shell-words.ts';
+import { timeoutSignal } from '../core/time/run-time.ts';
 import { withoutSchedule } from '../plan/config/saved-config.ts';
 import { testOfRun } from '../plan/config/test-of-run.ts';
 import { durationMs } from '../plan/flags/duration.ts';
@@ -166,7 +167,7 @@ async function minimize(given: Arguments): Promise<WhyResult> {
 function timeBudget(begun: number, timeoutMs: number, interruption: AbortSignal) {
   const reserveMs = Math.min(timeoutMs / 4, maxReserveMs);
   const endingAt = (ms: number): AbortSignal =>
-    AbortSignal.any([interruption, AbortSignal.timeout(Math.max(0, Math.floor(ms - performance.now())))]);
+    AbortSignal.any([interruption, timeoutSignal(Math.max(0, Math.floor(ms - performance.now())))]);
   const deadline = begun + timeoutMs - reserveMs;
   return { deadline, search: endingAt(deadline), evidence: endingAt(deadline + reserveMs / 2) };
 }

@@ -4,7 +4,7 @@ import type { Node, UnexpectedExit } from '../../../harness/core/environment.ts'
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
 import type { Health, System } from '../../../harness/core/system.ts';
-import { realTime } from '../../../harness/core/time/run-time.ts';
+import { realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
 import { awaitListening, checkClientPort } from '../startup/await-listening.ts';
 import { awaitHealthy, checkOnce, healthCommand, runInContainer } from './health-check.ts';
 import { hasJobName } from './jobs.ts';
@@ -66,7 +66,7 @@ export class OrderedStartup {
     if (progress?.state !== 'new') return this.#systemOf(node).start(node, this.#nodes, signal);
     progress.state = 'starting';
     progress.onError = onError;
-    const limit = signal ?? AbortSignal.timeout(defaultTimeoutMs);
+    const limit = signal ?? timeoutSignal(defaultTimeoutMs);
     for (const [name, condition] of progress.layout.waitsFor) {
       const other = this.#progress.get(name);
       if (other !== undefined) await this.#await(other, condition, limit);

@@ -10,7 +10,7 @@ import type { Command, Node, NodeName } from '../../../harness/core/environment.
 import { errorText } from '../../../harness/core/error-text.ts';
 import { AdapterError, EnvironmentError } from '../../../harness/core/errors.ts';
 import type { NodeStatus, OnStartError, SettingValues } from '../../../harness/core/system.ts';
-import { type RunTime, realTime } from '../../../harness/core/time/run-time.ts';
+import { type RunTime, realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
 import { raftLogVariable } from '../../../harness/facts/raft-roles.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import type { AdapterSoftware } from '../adapter-images.ts';
@@ -166,7 +166,7 @@ export class StoreCluster<Connection> {
     this.lostFirstWrite = undefined;
   }
 
-  async start(node: Node, signal: AbortSignal = AbortSignal.timeout(preparationMs)): Promise<void> {
+  async start(node: Node, signal: AbortSignal = timeoutSignal(preparationMs)): Promise<void> {
     // A node whose rejoin was interrupted is empty, and must not start a cluster of its own.
     const rejoins = this.absences.get(node) === 'rejoining';
     const view = this.viewOf(node, { isNew: !this.#haveStarted.has(node), rejoins });

@@ -25,10 +25,21 @@ export const realTime: RunTime = {
   ...realTimer(),
   timers: realTimers,
   wallMs: () => Date.now(),
-  timeout: (ms) => AbortSignal.timeout(Math.max(0, Math.ceil(ms))),
+  timeout: timeoutSignal,
   drive: (work) => work(),
   measureLag: measureEventLoopLag,
 };
+
+/**
+ * Aborts after this many milliseconds, without keeping the process alive. `AbortSignal.timeout` refuses a fraction, and within
+ * `AbortSignal.any` it is garbage-collected once its own last listener is removed, so that it never fires.
+ */
+export function timeoutSignal(ms: number): AbortSignal {
+  const controller = new AbortController();
+  const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+  setTimeout(() => controller.abort(reason), ms).unref();
+  return controller.signal;
+}
 
 /** A clock that shares this time and starts at 0 now, or at the start of the current tick. */
 export function clockFromNow(time: Pick<RunTime, 'now'> & Partial<Pick<RunTime, 'timers'>>): {
