@@ -22,6 +22,9 @@ const faultline = 'node_modules/.bin/faultline';
 const ifBuildScript = (command: string): string =>
   `if node -e "process.exit(+!require('./package.json').scripts?.build)"; then ${command}; fi`;
 
+/** Node.js does not include it. `--force` replaces an image's own `yarn`. */
+const installCorepack = 'npm install --global --force corepack';
+
 /** Without a `packageManager` field, the first one whose lock file exists is the project's. */
 export const packageManagers: Readonly<Record<PackageManager, ManagerCommands>> = {
   npm: {
@@ -42,7 +45,7 @@ export const packageManagers: Readonly<Record<PackageManager, ManagerCommands>> 
     faultline,
   },
   yarn: {
-    setUp: 'corepack enable',
+    setUp: installCorepack,
     lockFiles: ['yarn.lock'],
     install: 'yarn install --no-immutable',
     installLocked: 'yarn install --immutable',
@@ -52,7 +55,7 @@ export const packageManagers: Readonly<Record<PackageManager, ManagerCommands>> 
     faultline: 'yarn faultline',
   },
   'yarn-classic': {
-    setUp: 'corepack enable',
+    setUp: installCorepack,
     lockFiles: ['yarn.lock'],
     install: 'yarn install',
     installLocked: 'yarn install --frozen-lockfile',
