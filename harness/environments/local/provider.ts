@@ -5,6 +5,7 @@ import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import type { LocalOptions } from '../../api/environment.ts';
+import { bypassProxies } from '../../core/bypass-proxies.ts';
 import { Ledger, runMark } from '../../core/clean-up/ledger.ts';
 import type { Environment, EnvironmentProvider } from '../../core/environment.ts';
 import { errorText } from '../../core/error-text.ts';
@@ -61,6 +62,8 @@ async function up(
     },
   };
   const wrapper = needsDisks && noMounts === undefined ? mountNamespaceWrapper : [];
+  // The nodes inherit the agent's environment, and must reach each other directly.
+  bypassProxies('127.0.0.1');
   const agent = await AgentConnection.open(join(directory, 'nodes', 'agent.log'), mark, listeners, wrapper);
   try {
     entries.push(await ledger.record("the environment's agent", { kind: 'end-group', ...agent.identity }));
