@@ -66,4 +66,4 @@ export const listLeftovers = `docker ps --all --format 'container {{.Names}}'
 docker volume ls --format 'volume {{.Name}}'
 docker network ls --filter name=faultline --format 'network {{.Name}}'
 sudo losetup --noheadings --output NAME | sed 's/^/loop /'
-pgrep --list-full --exact node | sed 's/^/process /'`;
+pgrep --list-full --exact 'node(-MainThread)?' | sed 's/^/process /'`;

@@ -70,7 +70,8 @@ find_program() {
   elif [ -n "$process" ]; then
     for folder in /proc/[0-9]*; do
       { read -r name < "$folder/comm"; } 2>/dev/null || continue
-      case ",$process," in *",$name,"*) set -- "$@" "\${folder#/proc/}" ;; esac
+      # Node.js adds this suffix to its name.
+      case ",$process," in *",$name,"* | *",\${name%-MainThread},"*) set -- "$@" "\${folder#/proc/}" ;; esac
     done
   elif [ -n "$pod" ]; then
     members=$(grep -l "$pod" /proc/[0-9]*/cgroup 2>/dev/null)
