@@ -8,6 +8,8 @@ async function draws(seed: number) {
   return [
     crypto.randomUUID(),
     globalThis.crypto.randomUUID(),
+    // Without its time.
+    crypto.randomUUIDv7().slice(14),
     crypto.randomBytes(16).toString('hex'),
     await new Promise((resolve) => crypto.randomBytes(16, (_, bytes) => resolve(bytes.toString('hex')))),
     crypto.randomInt(1e6, 1e12),

@@ -29,8 +29,17 @@ function fill<View extends NodeJS.ArrayBufferView | ArrayBuffer>(
 }
 
 function randomUUID(): string {
+  return uuidOf(fill(Buffer.alloc(16)), 4);
+}
+
+function randomUUIDv7(): string {
   const bytes = fill(Buffer.alloc(16));
-  bytes[6] = (bytes.readUInt8(6) & 0x0f) | 0x40;
+  bytes.writeUIntBE(Date.now(), 0, 6);
+  return uuidOf(bytes, 7);
+}
+
+function uuidOf(bytes: Buffer, version: number): string {
+  bytes[6] = (bytes.readUInt8(6) & 0x0f) | (version << 4);
   bytes[8] = (bytes.readUInt8(8) & 0x3f) | 0x80;
   return bytes.toString('hex').replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
@@ -54,6 +63,7 @@ function replaceFunctions(): void {
   const { webcrypto } = crypto;
   Object.assign(crypto, {
     randomUUID,
+    randomUUIDv7,
     randomBytes: replacing(crypto.randomBytes, (size: number) => fill(Buffer.alloc(size))),
     randomFill: replacing(crypto.randomFillSync, fill),
     randomFillSync: replacing(crypto.randomFillSync, fill),
