@@ -37,7 +37,7 @@ export const realTime: RunTime = {
 export function timeoutSignal(ms: number): AbortSignal {
   const controller = new AbortController();
   const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
-  setTimeout(() => controller.abort(reason), ms).unref();
+  setTimeout(() => controller.abort(reason), Math.min(ms, MAX_DELAY_MS)).unref();
   return controller.signal;
 }
 
