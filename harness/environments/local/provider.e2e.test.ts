@@ -2,6 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -361,4 +362,13 @@ test('changes are recorded in the ledger and settled', async () => {
     .poll(open, soon)
     .toEqual(['all processes of the run', "the environment's agent", "n1's process"]);
   expect(existsSync(join(directory, 'nodes', 'n1', 'data'))).toBe(true);
+});
+
+test('nodes reach each other without the proxy that the user has set', async () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('HTTP_PROXY', 'http://127.0.0.1:1');
+  for (const name of ['no_proxy', 'NO_PROXY']) vi.stubEnv(name, '');
+  const file = join(directory, 'no-proxy');
+  await only(await up()).start({ argv: ['sh', '-c', `echo "$NO_PROXY" >${file}; exec sleep 600`] });
+  await expect.poll(() => readFile(file, 'utf8')).toBe('127.0.0.1\n');
 });

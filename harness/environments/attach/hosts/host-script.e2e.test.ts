@@ -152,6 +152,17 @@ test('signals act on the program, and their effect is seen', { timeout: 60_000 }
   await expect.poll(processes).toEqual([expect.objectContaining({ isStopped: false })]);
 });
 
+test('a process is found by its name without the suffix that Node.js adds', { timeout: 60_000 }, async () => {
+  // With the suffix, it must fit into the kernel's 15 characters.
+  program = program.slice(-4);
+  const { run, line } = host('a9');
+  await line(/^ready$/);
+  program += '-MainThread';
+  copyFileSync('/bin/sleep', join(directory, program));
+  await run(`${join(directory, program)} 600 </dev/null >/dev/null 2>&1 &`);
+  await expect.poll(() => run('find_program; set -- $pids; echo $#')).toEqual(['1', '0']);
+});
+
 test('signals reach what the program has started in another session', { timeout: 60_000 }, async () => {
   // The program is a shell, and its server has another name.
   copyFileSync('/bin/sh', join(directory, program));
