@@ -19,7 +19,10 @@ interface Outcome {
   readonly status: string;
   readonly evidence: {
     readonly nodes?: Readonly<
-      Record<string, { readonly status: string; readonly now?: string; readonly byMs?: number }>
+      Record<
+        string,
+        { readonly status: string; readonly now?: string; readonly byMs?: number; readonly rate?: number }
+      >
     >;
     readonly grudge?: Readonly<Record<string, readonly string[]>>;
     readonly note?: string;
@@ -191,6 +194,17 @@ export const nodeLines: readonly Form[] = [
   }),
 ];
 
+/** Reads `n1, n2`, `n1 back by 30 s` or `n1 at 1.5 times normal speed`. */
+function claimsOnNodes(text: string): { node: string; byMs: number | undefined; rate: number | undefined }[] {
+  const [, names = '', direction, seconds, rate] =
+    /^(.*?)(?: (back|ahead) by ([\d.]+) s| at ([\d.]+) times normal speed)?$/.exec(text) ?? [];
+  const byMs =
+    seconds === undefined ? undefined : Math.round(Number(seconds) * (direction === 'back' ? -1000 : 1000));
+  return names
+    .split(', ')
+    .map((node) => ({ node, byMs, rate: rate === undefined ? undefined : Number(rate) }));
+}
+
 const targets = pattern(
   /(?:: (.+?))?(?= \(\d[\d.]* s to )/,
   ([, text]) =>
@@ -200,11 +214,16 @@ const targets = pattern(
         status === 'applied' ? [node] : [],
       );
       if (nodes === undefined) return text === note;
-      const [, names = text, seconds] = /^(.*) back by (\d+) s$/.exec(text ?? '') ?? [];
-      const byMs = seconds === undefined ? undefined : -1000 * Number(seconds);
+      const claims = (text ?? '').split('; ').flatMap(claimsOnNodes);
       return (
-        names?.split(', ').toSorted().join() === affected.toSorted().join() &&
-        affected.every((node) => nodes[node]?.byMs === byMs)
+        claims
+          .map(({ node }) => node)
+          .toSorted()
+          .join() === affected.toSorted().join() &&
+        claims.every(
+          ({ node, byMs, rate }) =>
+            nodes[node]?.byMs === byMs && nodes[node]?.rate?.toFixed(3) === rate?.toFixed(3),
+        )
       );
     },
 );

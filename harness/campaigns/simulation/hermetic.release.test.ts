@@ -73,7 +73,8 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
       environment: 'sim',
       system: await project('a'),
       nodes: 2,
-      nemesis: ['pause', 'power', 'clock'],
+      // With a target, `clock` tests no lease, whose pause would take most of the time.
+      nemesis: ['pause', 'power', 'clock:one'],
       rate: 40,
       opTimeoutMs: 300,
       finalTimeoutMs: 1_000,
