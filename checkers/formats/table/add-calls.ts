@@ -84,7 +84,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     const time = calls.start[call]!;
     if (client.unanswered !== -1) add(client.unanswered, INFO, time);
     processes[call] = name === nemesis ? NEMESIS : (client.idle.pop() ?? next++);
-    client.main ??= processes[call]!;
+    client.main ??= processes[call];
     client.unanswered = Number.isNaN(end[call]!) && name !== ABSENT ? call : -1;
     add(call, INVOKE, time);
   }
