@@ -2,7 +2,7 @@
 // leader. The first node to campaign is the candidate. Another is paused as its rival, who campaigns in the same term once the
 // voters have restarted.
 
-import type { RaftMessage, Transfer } from '../../../checkers/raft/events.ts';
+import { isOlder, type RaftMessage, type Transfer } from '../../../checkers/raft/events.ts';
 import type { Node, NodeName } from '../../core/environment.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import type { FaultContext } from '../fault-context.ts';
@@ -78,12 +78,23 @@ export async function crashBetweenVotes(election: Election): Promise<CrashedVote
       ({ node, peer, message }) => message.type === 'vote-reply' && node === vote.node && peer === rival.name,
       replyTimeoutMs,
     ));
-  if (!answer) return 'no second candidate reached the voter in the same term';
+  // A request on a connection from before the crash is lost, and the answer is then to a later one.
+  const isAnswered =
+    answer && answer.message.type === 'vote-reply' && (answer.message.term ?? 0) <= second.message.term;
+  if (!isAnswered) return 'no second candidate reached the voter in the same term';
+  // The voter may then refuse it for its log, even if it has forgotten its vote.
+  if (hasOlderLog(second.message, request.message))
+    return 'the second candidate had an older log than the first';
   return {
     voters: voters.map(({ name }) => name),
     term: second.message.term,
     candidates: [request.node, rival.name],
   };
+}
+
+function hasOlderLog(one: RaftMessage, other: RaftMessage): boolean {
+  if (one.type !== 'vote' || other.type !== 'vote') return false;
+  return one.last !== undefined && other.last !== undefined && isOlder(one.last, other.last);
 }
 
 function isGrant(message: RaftMessage): boolean {

@@ -26,7 +26,8 @@ const [injectCall, healCall] = ['crash-voter', 'end-crash-voter'] as const;
 /** Shorter than most election timeouts. Some servers need seconds of CPU time for each start. */
 const maxUptimeMs = 100;
 const maxCrashes = 3;
-const maxRounds = 4;
+/** About half of the rounds fail, because a candidate has a short log or two campaign at once. */
+const maxRounds = 8;
 /** No round begins after this, so that the call ends within its timeout. */
 const maxAimingMs = 8_000;
 
@@ -116,17 +117,21 @@ function make(context: FaultContext): Fault {
 
 type Links = ReturnType<typeof cutLinks>;
 
-const kill = { action: 'kill', act: (node: Node) => node.signal('SIGKILL') } as const;
 const unverified = 'the partition could not be verified on every link';
 
-/** Kills all nodes and starts them together, so that they campaign in the same term. */
+function killAll(context: FaultContext, signal: AbortSignal): ReturnType<typeof actOnNodes> {
+  const act = (node: Node) => node.signal('SIGKILL');
+  return actOnNodes(context, context.environment.nodes, { action: 'kill', act }, signal);
+}
+
+/** Starts the nodes that `killed` has ended together, so that they campaign in the same term. */
 async function restartAll(
   context: FaultContext,
+  killed: Awaited<ReturnType<typeof killAll>>,
   start: Action['act'],
   signal: AbortSignal,
 ): Promise<FaultOutcome> {
   const { nodes } = context.environment;
-  const killed = await actOnNodes(context, nodes, kill, signal);
   const dead = nodes.filter(({ name }) => Object(killed.seen[name]).status === 'applied');
   const started = await actOnNodes(context, dead, { action: 'start', act: start }, signal);
   const { seen, nothingLeft: _, ...outcome } = killed.status === 'applied' ? started : killed;
@@ -154,7 +159,7 @@ async function crashOnTimer(
     await system.start(node, environment.nodes);
     return seen;
   };
-  const outcome = await restartAll(context, start, signal);
+  const outcome = await restartAll(context, await killAll(context, signal), start, signal);
   const unaimed = 'it could not follow Raft messages as they were sent';
   return { ...outcome, evidence: { cut: cut.evidence['links'] ?? {}, ...outcome.evidence, unaimed } };
 }
@@ -177,8 +182,15 @@ async function crashOnMessages(
     await links.release();
     const free = linksOf(nodeNames(environment)).filter((link) => linkRules.holder(link) === undefined);
     await environment.net.shape(free, { kind: 'delay', delayMs: 1.5 * awaitIntervalMs });
+    const killed = await killAll(context, signal);
+    // Only now, because the last round's rival may campaign until it is killed.
     const awaitMessage = context.raft.follow(signal);
-    const outcome = await restartAll(context, (node) => system.start(node, environment.nodes), signal);
+    const outcome = await restartAll(
+      context,
+      killed,
+      (node) => system.start(node, environment.nodes),
+      signal,
+    );
     if (outcome.status !== 'applied') return outcome;
     const crashed = await crashBetweenVotes({ context, awaitMessage, links, nodes, wanted, signal });
     if (typeof crashed === 'object') {
