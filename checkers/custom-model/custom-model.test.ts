@@ -88,6 +88,30 @@ describe('a model with only init and step', () => {
     expect((await checked(sequential(write(1), read(0)), new Cells())).validity).toBe('invalid');
   });
 
+  it('searches no longer for a field that it does not read', async () => {
+    const stepsWith = async (extOf: (process: number) => Pick<Event, 'ext'>): Promise<number> => {
+      const adds = Array.from(
+        { length: 10 },
+        (_, n): NewOp => ({ time: 0, type: 'invoke', process: n + 1, f: 'add', key: 'a', ...extOf(n) }),
+      );
+      let steps = 0;
+      const { validity } = await checked(
+        History.of([...adds, ...Array.from(sequential(read(5), read(4)), ({ index: _, ...op }) => op)]),
+        {
+          init: () => 0,
+          step(count: number, { f }, result) {
+            steps++;
+            if (f === 'add') return legal(count + 1);
+            return result === undefined || result.value === count ? legal(count) : [];
+          },
+        },
+      );
+      expect(validity).toBe('invalid');
+      return steps;
+    };
+    expect(await stepsWith((id) => ({ ext: { id } }))).toBe(await stepsWith(() => ({})));
+  });
+
   it('gets the extra fields of both events', async () => {
     const seen: unknown[] = [];
     const history = sequential([{ f: 'cas', ext: { old: 1 } }, { ext: { revision: 2, mismatch: true } }]);

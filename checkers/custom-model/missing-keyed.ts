@@ -2,6 +2,9 @@
 
 import type { CheckResult } from '../checker.ts';
 
+/** The search over all keys at once may take very long, and the user can settle the question in less time. */
+export const unsplitTimeoutMs = 3_000;
+
 export const keyedQuestion =
   'the model does not say whether each key is a separate object; set keyed: true in it if so, and keyed: false if not';
 

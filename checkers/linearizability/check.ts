@@ -1,9 +1,9 @@
 // The entry point of the linearizability checker: splits the history by key, checks each key and combines the
 // verdicts.
 
-import type { Budget, CheckResult } from '../checker.ts';
+import { type Budget, type CheckResult, withDeadline } from '../checker.ts';
 import { areKnown } from '../consistency/missing-data.ts';
-import { reconcileKeyings } from '../custom-model/missing-keyed.ts';
+import { reconcileKeyings, unsplitTimeoutMs } from '../custom-model/missing-keyed.ts';
 import { modelGuard, stuckModelText } from '../custom-model/model-guard.ts';
 import type { History } from '../history/history.ts';
 import { isExplained, withoutUnnamedStaleReads, withUnsearchedRest } from '../known-violations.ts';
@@ -86,7 +86,12 @@ export async function check<State>(
   const result = { ...(hidden === 'undecided' ? withUnsearchedRest(summarized) : summarized), ...extent };
   const keys = new Set(model.isKeyedByDefault ? history.operations().map(({ call }) => call.key) : []);
   if (keys.size < 2 || result.validity === 'unknown') return result;
-  const unsplit = await checkKeys(history, { ...model, keyed: false }, budget, options);
+  const unsplit = await checkKeys(
+    history,
+    { ...model, keyed: false },
+    withDeadline(unsplitTimeoutMs, budget),
+    options,
+  );
   return reconcileKeyings(result, validityOf(unsplit));
 }
 

@@ -3,6 +3,7 @@ import { assertModel, illegal, legal } from 'faultline';
 
 /** Keeps the largest value that was written. @type {import('faultline').CustomModel<number>} */
 const maxRegister = {
+  keyed: true,
   init: () => 0,
   step(state, call, result) {
     if (call.f === 'write') return legal(Math.max(state, Number(call.value)));

@@ -12,6 +12,7 @@ import { search } from './layered-search.ts';
 import { searchInTurns } from './take-turns.ts';
 import { timelineOf } from './timeline.ts';
 import { ObserverChangedState } from './transitions.ts';
+import { FieldWasRead, UnreadFields } from './unread-fields.ts';
 
 /** The number of configurations kept in each layer. */
 const INITIAL_BEAM_WIDTH = 6;
@@ -26,28 +27,36 @@ export const generalSearch: Algorithm = { name: 'search', applies: () => true, d
 
 function decide<State>(subhistory: Subhistory<State>, limits: Limits): Decision {
   const simplify = subhistory.model.type?.simplify;
-  if (simplify === undefined) return searchWithObservers(subhistory, limits);
+  if (simplify === undefined) {
+    const unread = new UnreadFields(subhistory.model.readsFields ? subhistory.operations() : []);
+    return searchAndRevise(subhistory, limits, unread);
+  }
   const effort = new Effort(limits.budget, Infinity);
   const poll = (): void => effort.spend(1);
   return effort.decide(() => searchRows(simplify(subhistory.operations(), poll), limits));
 }
 
-/** Observers speed up the search, but if one turns out to change the state, only those without a result still count as such. */
-function searchWithObservers<State>(subhistory: Subhistory<State>, limits: Limits): Decision {
+/** The search starts again if the model reads another field, or if an observer turns out to change the state. */
+function searchAndRevise<State>(
+  subhistory: Subhistory<State>,
+  limits: Limits,
+  unread: UnreadFields,
+): Decision {
   try {
-    return searchRows(subhistory, limits);
+    return searchRows(subhistory, limits, unread);
   } catch (error) {
+    if (error instanceof FieldWasRead) return searchAndRevise(subhistory, limits, unread);
     if (!(error instanceof ObserverChangedState)) throw error;
     const { model } = subhistory;
     const isObserver: typeof model.isObserver = (call, result) =>
       result === undefined && model.isObserver(call, result);
-    return searchRows(subhistoryOf({ ...model, isObserver }, subhistory.operations()), limits);
+    return searchAndRevise(subhistoryOf({ ...model, isObserver }, subhistory.operations()), limits, unread);
   }
 }
 
-function searchRows<State>(subhistory: Subhistory<State>, limits: Limits): Decision {
+function searchRows<State>(subhistory: Subhistory<State>, limits: Limits, unread?: UnreadFields): Decision {
   const { model } = subhistory;
-  const timeline = timelineOf(subhistory);
+  const timeline = timelineOf(subhistory, unread);
   const completionAt = (event: number): number =>
     subhistory.operation((timeline.events[event] as number) >> 1).completedAt;
   const decision = searchInTurns(model, timeline, {

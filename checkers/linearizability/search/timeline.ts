@@ -5,6 +5,7 @@ import type { Call, Operation, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json } from '../../json.ts';
 import type { Done, Model } from '../../model.ts';
 import { type Moves, NEVER, positionsOf, type Subhistory } from '../subhistory.ts';
+import { UnreadFields } from './unread-fields.ts';
 
 /**
  * The possible effects of a call. An overwrite is legal in every state and leaves a state independent of the one
@@ -33,6 +34,8 @@ export interface Timeline {
   readonly end: Int32Array;
   readonly class: Int32Array;
   readonly classes: readonly CallClass[];
+  /** The fields in which the calls of a class may differ. */
+  readonly unread: UnreadFields;
   /** By row, the kind of its class. */
   readonly kind: Uint8Array;
   /** By row, the word and the bit that represent the operation in a configuration. */
@@ -42,9 +45,11 @@ export interface Timeline {
   readonly firstWord: readonly [change: number, overwrite: number, observer: number, end: number];
 }
 
-export function timelineOf<State>(subhistory: Subhistory<State>): Timeline {
+/** Throws FieldWasRead. */
+export function timelineOf<State>(subhistory: Subhistory<State>, unread = new UnreadFields()): Timeline {
   const { size } = subhistory;
-  const { classOf, classes } = classify(subhistory);
+  const { classOf, classes } = classify(subhistory, unread);
+  unread.requireUnchanged();
   const sorted = eventsOf(subhistory.moves() ?? positionsOf(subhistory.operations()));
   const events = new Int32Array(sorted.length);
   const start = new Int32Array(size);
@@ -90,6 +95,7 @@ export function timelineOf<State>(subhistory: Subhistory<State>): Timeline {
     end,
     class: classOf,
     classes,
+    unread,
     kind: kinds,
     word,
     bit,
@@ -98,17 +104,23 @@ export function timelineOf<State>(subhistory: Subhistory<State>): Timeline {
 }
 
 /** The classes are found by number for models with moves, and by text for others, which takes longer. */
-function classify<State>(subhistory: Subhistory<State>): { classOf: Int32Array; classes: CallClass[] } {
+function classify<State>(
+  subhistory: Subhistory<State>,
+  unread: UnreadFields,
+): { classOf: Int32Array; classes: CallClass[] } {
   const moves = subhistory.moves();
   const operations = moves === undefined ? subhistory.operations() : [];
   const classes: CallClass[] = [];
   const numbers = new Map<string | number, number>();
   const classOf = new Int32Array(subhistory.size);
   for (let row = 0; row < classOf.length; row++) {
-    const name = moves === undefined ? nameOfCall(operations[row] as Operation) : nameOfMove(moves, row);
+    const name =
+      moves === undefined ? nameOfCall(operations[row] as Operation, unread) : nameOfMove(moves, row);
     let number = numbers.get(name);
     if (number === undefined) {
-      number = classes.push(callClass(subhistory.model, subhistory.operation(row))) - 1;
+      const { call, result } = subhistory.operation(row);
+      number =
+        classes.push(callClass(subhistory.model, unread.watch(call), result && unread.watch(result))) - 1;
       numbers.set(name, number);
     }
     classOf[row] = number;
@@ -121,19 +133,18 @@ function nameOfMove({ needs, leaves, completed, states }: Moves, row: number): n
   return 2 * move + (completed[row] === NEVER ? 1 : 0);
 }
 
-/** Covers every member, because a custom model may read the extra fields of a call and its result. */
-function nameOfCall({ call, result }: Operation): string {
-  return `${textOf(call)}\n${result === undefined ? 'crashed' : textOf(result)}`;
+function nameOfCall({ call, result }: Operation, unread: UnreadFields): string {
+  return `${textOf(call, unread)}\n${result === undefined ? 'crashed' : textOf(result, unread)}`;
 }
 
-function textOf(members: Call | Result): string {
+function textOf(members: Call | Result, unread: UnreadFields): string {
   let text = '';
   for (const [name, value] of Object.entries(members))
-    if (value !== undefined) text += `${name}\n${canonicalJson(value as Json)}\n`;
+    if (value !== undefined && !unread.has(name)) text += `${name}\n${canonicalJson(value as Json)}\n`;
   return text;
 }
 
-function callClass<State>(model: Model<State>, { call, result }: Operation): CallClass {
+function callClass<State>(model: Model<State>, call: Call, result: Result | undefined): CallClass {
   const { needs, leaves, forbids } = model.move?.(call, result) ?? {};
   const isMove = model.move !== undefined && forbids === undefined;
   const keepsState =

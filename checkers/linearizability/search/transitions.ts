@@ -19,6 +19,7 @@ const STATE_BYTES = 100;
 export class Transitions<State> {
   readonly #model: Model<State>;
   readonly #classes: readonly CallClass[];
+  readonly #unread: Timeline['unread'];
   readonly #effort: Effort;
   readonly #numbers = new Map<string | number, number>();
   readonly #states: State[] = [];
@@ -26,9 +27,10 @@ export class Transitions<State> {
   readonly #cache: Int32Array;
   readonly #shift: number;
 
-  constructor(model: Model<State>, { classes, class: { length } }: Timeline, effort: Effort) {
+  constructor(model: Model<State>, { classes, unread, class: { length } }: Timeline, effort: Effort) {
     this.#model = model;
     this.#classes = classes;
+    this.#unread = unread;
     this.#effort = effort;
     // A short history looks up few transitions.
     const bits = Math.ceil(
@@ -49,7 +51,7 @@ export class Transitions<State> {
     return number;
   }
 
-  /** The state after the call, or ILLEGAL. Throws {@link ObserverChangedState}. */
+  /** The state after the call, or ILLEGAL. Throws {@link ObserverChangedState} or FieldWasRead. */
   after(state: number, index: number): number {
     const cache = this.#cache;
     const at =
@@ -58,6 +60,7 @@ export class Transitions<State> {
     const { call: done, kind } = this.#classes[index] as CallClass;
     const step = this.#model.step(this.#states[state] as State, done.call, done.result);
     const after = step.ok ? this.number(step.state) : ILLEGAL;
+    this.#unread.requireUnchanged();
     if (kind === OBSERVER && after !== ILLEGAL && after !== state) throw new ObserverChangedState();
     cache[at] = state;
     cache[at + 1] = index + 1;

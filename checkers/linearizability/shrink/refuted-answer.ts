@@ -57,6 +57,7 @@ function withWildcard<State>(
   return {
     name: `${model.name} with any answer`,
     keyed: model.keyed,
+    readsFields: model.readsFields === true,
     init: () => model.init(),
     step(state, one, outcome) {
       if (one.f !== wildcardCall.f) return model.step(state, one, outcome);
