@@ -278,7 +278,10 @@ class Source {
       const loaded = this.#readWhole(format, file, asked);
       if (asked.open.size === 0) return loaded;
       const reread = (reading: Reading): LoadedHistory => {
-        const again = this.#withErrorContext(() => this.#readWhole(format, file, reading));
+        const answers = Array.from(asked.open, (id) => reading.assumes(id, asked.examples.get(id)));
+        const again = answers.includes(true)
+          ? this.#withErrorContext(() => this.#readWhole(format, file, reading))
+          : loaded;
         return again.reread?.(reading) ?? again;
       };
       return { ...loaded, reread };

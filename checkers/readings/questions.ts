@@ -61,6 +61,11 @@ const table = {
     assumption: 'the times give the order of events',
     isTried: 'always',
   },
+  rowsAreUnordered: {
+    text: 'were they made in the order of their rows?',
+    answers: ['rows-in-order', 'rows-unordered'],
+    assumption: "a client's calls at one instant may have been made in any order",
+  },
   numbersAreText: {
     text: 'are they one number, or different strings?',
     answers: ['cells-are-numbers', 'cells-are-text'],

@@ -67,10 +67,11 @@ describe('a table', () => {
     const stale = table('1,put,k,a,0,1', '1,put,k,a ,2,3', '2,get,k,a,4,5');
     expect(await verdictOf(stale)).toBe('unknown');
     expect(await verdictOf(stale.replaceAll(',', ', '))).toBe('valid');
+    expect(await verdictOf(table('1, put, k, a, 0, 1', '2,get,k,a,4,5'))).toBe('valid');
     expect(await verdictOf(table('1,put,k,1 ,0,1', '2,get,k, 1,4,5'))).toBe('valid');
   });
 
-  it('of a correct store is valid in any order of its rows, however coarse its times', async () => {
+  it('of a correct store can be read as valid in any order of its rows, however coarse its times', async () => {
     const call = fc.record({
       client: fc.nat({ max: 1 }),
       key: fc.constantFrom('a', 'b'),
@@ -94,11 +95,39 @@ describe('a table', () => {
       const finalReads = [...stored].map(([key, value]) => `2,read,${key},${value},99,100`);
       fc.pre(calls.some(({ isWrite }) => isWrite));
       const shuffled = rows.toSorted((a, b) => a.rank - b.rank).map(({ row }) => row);
-      expect(await verdictOf(table(...shuffled, ...finalReads), '--model register --initial 0')).toBe(
-        'valid',
-      );
+      expect(
+        await verdictOf(
+          table(...shuffled, ...finalReads),
+          '--model register --initial 0 --assume rows-unordered',
+        ),
+      ).toBe('valid');
     });
     await fc.assert(property, { numRuns: sampleSize(40, 500) });
+  });
+
+  it('asks whether its rows order the calls of one instant, if that order gives a violation', async () => {
+    const rows = ['0,write,k,1,3,4', '0,write,k,2,7,7', '0,read,k,2,7,7'];
+    expect(await verdictOf(table(...rows))).toBe('valid');
+    await expectQuestion(table(...rows.toReversed()), 'lines 2 and 3', {
+      'rows-in-order': 'invalid',
+      'rows-unordered': 'valid',
+    });
+    const lost = table('0,write,a,1,5,5', '0,write,b,1,5,5', '0,read,a,1,8,9', '0,read,b,,10,11');
+    expect(await verdictOf(lost, '--consistency read-your-writes')).toBe('invalid');
+  });
+
+  it.each([
+    ['id', '1', '#2', '3'],
+    ['node', 'n1', '// n2', 'n1'],
+    ['node', 'n1', '#n1', 'n2'],
+  ])('counts a row that was commented out before its %s: %s, %s', async (name, ...[one, two, three]) => {
+    const rows = [
+      `${name},op,value,start_ms,end_ms`,
+      `${one},write,1,0,1`,
+      `${two},write,2,2,3`,
+      `${three},read,1,4,5`,
+    ];
+    expect(await checkText(rows.join('\n'))).toMatch(/^VALID[^]*commented out/);
   });
 
   it('keeps the order between instant calls and the calls around them', async () => {
@@ -129,6 +158,15 @@ describe.each([0n, 1_700_000_000_000_000_000n])('logs that were joined, with tim
     );
     const stale = [call(0, 'write', 1, 3), call(0, 'write', 2, 5), call(0, 'read', 1, 7)];
     expect(await verdictOf(log(...stale, call(1, 'write', 3, 1)))).toBe('invalid');
+  });
+
+  it("do not depend on the times of the nemesis's lines", async () => {
+    const kill = (time: string) => [`{"type":"info","process":"nemesis","f":"kill"${time}}\n`];
+    const [first, second] = [call(0, 'write', 1, 1), call(0, 'write', 2, 5)];
+    expect(await verdictOf(log(first, second, call(1, 'read', 1, 3), kill('')))).toBe('unknown');
+    expect(await verdictOf(log(first, second, call(1, 'read', 1, 6), kill(`,"time":${origin + 2n}`)))).toBe(
+      'invalid',
+    );
   });
 
   it('follow their lines if those have indices', async () => {

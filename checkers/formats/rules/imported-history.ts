@@ -2,7 +2,7 @@
 // if it is unambiguous. Contradictions are errors with a location, and a history that cannot be checked gets an
 // `ambiguity`.
 
-import { NO_PAIR } from '../../history/columns.ts';
+import { NEMESIS, NO_PAIR } from '../../history/columns.ts';
 import { missingInvocationAdvice } from '../../history/columns-builder.ts';
 import { type History, HistoryBuilder, HistoryError, type NewOp } from '../../history/history.ts';
 import { FormatError, HistoryFileError, type Place } from '../../history/history-file-error.ts';
@@ -48,6 +48,7 @@ export class ImportedHistory {
   #indexOffset = 0;
   #isRenumbered = false;
   #hasIndices = false;
+  #untimedFaults = 0;
   #truncated: LoadedHistory['truncated'];
   /** Undefined until a record decides it; null if records are events. */
   #form: RecordForm | null | undefined;
@@ -108,10 +109,12 @@ export class ImportedHistory {
       if (this.builder.length === 0) this.#readMark(fields.get(marks.keyed));
       this.#checkIndex(op.index);
       this.startAt(place);
+      const isUntimed = op.time === undefined;
       op.time = this.#times.next(op.time, this.builder.lastTime, this.builder.length);
       const isUnnamed = op.process === '';
       const overlaps = this.renumbering.whileOpen.count;
       if (typeof op.process === 'string') this.#resolveNamedProcess(op, op.process, place);
+      if (isUntimed && op.process === 'nemesis') this.#untimedFaults++;
       // The time and the process have been converted to numbers above.
       this.builder.append(op as NewOp);
       if (isUnnamed && this.renumbering.whileOpen.count > overlaps) {
@@ -154,6 +157,7 @@ export class ImportedHistory {
     if (brokenRule !== undefined) return false;
     if (time < before || time === -1)
       this.#times.next(time === -1 ? undefined : time, before, builder.length - 1);
+    if (time === -1 && process === NEMESIS) this.#untimedFaults++;
     if (index !== -1) this.#hasIndices = true;
     if (offset !== 0 || this.#indexOffset !== 0) this.#setOffset(offset, index !== -1);
     return true;
@@ -229,7 +233,7 @@ export class ImportedHistory {
     };
     // An index states the order, as in Jepsen's files, whose times often go back a little.
     const { missing, backward } = this.#times;
-    return this.#hasIndices || missing > 0 ? loaded : askingAboutOrder(loaded, backward);
+    return this.#hasIndices || missing > this.#untimedFaults ? loaded : askingAboutOrder(loaded, backward);
   }
 
   error(message: string, place: Place | undefined): HistoryFileError {

@@ -16,10 +16,11 @@ export function askingAboutOrder(
   loaded: LoadedHistory,
   backward: ReadonlyMap<number, number>,
 ): LoadedHistory {
-  const [first] = backward.keys();
-  if (first === undefined) return loaded;
+  if (backward.size === 0) return loaded;
   const { history, lineOf } = loaded;
   const timeOf = (index: number): number => backward.get(index) ?? history.time(index);
+  const first = firstBackwardCall(history, timeOf);
+  if (first === undefined) return loaded;
   const endsBeforeItStarts = (index: number): boolean =>
     isClientCompletion(history, index) && timeOf(index) < timeOf(history.partner(index));
   if (backward.keys().some(endsBeforeItStarts)) return loaded;
@@ -36,6 +37,17 @@ export function askingAboutOrder(
     };
   };
   return { ...loaded, reread };
+}
+
+/** The first client event that is earlier than the one before it. */
+function firstBackwardCall(history: History, timeOf: (index: number) => number): number | undefined {
+  let before = -Infinity;
+  for (let index = 0; index < history.length; index++) {
+    if (history.isNemesis(index)) continue;
+    if (timeOf(index) < before) return index;
+    before = timeOf(index);
+  }
+  return undefined;
 }
 
 function isClientCompletion(history: History, index: number): boolean {

@@ -11,9 +11,6 @@ import { queryFunctions } from './table-calls.ts';
 /** Larger client numbers are treated as names. */
 const maxClientNumber = 999_999_999;
 
-/** These continue where the last call of their process ended, so they must not move to another process. */
-const cursorFunctions = ['poll', 'watch', 'list'];
-
 /** The state of a client's processes. */
 interface Client {
   /** The processes that can make the next call. */
@@ -63,7 +60,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     const ext = calls.ext.size === 0 ? undefined : calls.ext.get(call);
     if (ext !== undefined) history.builder.setLastExt(ext);
   };
-  const hasOrderedCalls = cursorFunctions.some((name) => f.includes(dictionary.intern(name)));
+  const hasOrderedCalls = !areTiesUnordered(calls, history);
   const events = sortEvents(calls, { hasOrderedCalls });
   history.builder.reserve(events.length);
   for (const event of events) {
@@ -89,6 +86,23 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     add(call, INVOKE, time);
   }
   for (const call of withError) add(call, INFO, history.builder.lastTime);
+}
+
+/** If a client has several calls on one key that start and end at one time, only the rows order them. */
+function areTiesUnordered({ client, key, start, end, line }: CallColumns, history: ImportedHistory): boolean {
+  const firstCalls = new Map<string, number>();
+  for (let call = 0; call < start.length; call++) {
+    if (start[call] !== end[call] || client[call] === ABSENT) continue;
+    const first = firstCalls.getOrInsert(`${client[call]} ${key[call]} ${start[call]}`, call);
+    if (first === call) continue;
+    const example = `lines ${line[first]} and ${line[call]} are one client's calls with the same times`;
+    if (!history.reading.assumes('rowsAreUnordered', example)) return false;
+    history.notes.push(
+      "a client's calls at one instant count as concurrent, and may get other process numbers",
+    );
+    return true;
+  }
+  return false;
 }
 
 /** The process that corresponds to the client's number; NEMESIS, which no client uses, for named clients. */

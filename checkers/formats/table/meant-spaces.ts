@@ -1,4 +1,4 @@
-// Spaces around a cell usually align the table. Under a header without any, they may be part of a key or a value.
+// Spaces around a cell usually align the table. If only keys and values have them, they may be part of those.
 
 import { quoted } from '../../json-errors.ts';
 import type { Reading } from '../../readings/reading.ts';
@@ -15,12 +15,14 @@ export function withMeantSpaces(rows: Row[], layout: TableLayout, reading: Readi
   const spacedCell = ({ cells, padded }: Row, at: number | undefined): string | undefined =>
     at !== undefined && padded?.[at] !== undefined && isPlainText(cells[at] ?? '') ? padded[at] : undefined;
   const spacedCellsOf = (row: Row): string[] => dataColumns.flatMap((at) => spacedCell(row, at) ?? []);
-  const first = rows.find((row) => row.padded !== undefined && spacedCellsOf(row).length > 0);
+  const first = rows.find(
+    (row) => row.padded?.every((_, at) => dataColumns.includes(at)) === true && spacedCellsOf(row).length > 0,
+  );
   if (first === undefined) return rows;
   const example = `line ${first.line} has the cell ${quoted(spacedCellsOf(first)[0] ?? '')}`;
   if (!reading.assumes('spacesAreText', example)) return rows;
   return rows.map((row) => ({
     line: row.line,
-    cells: row.cells.map((cell, at) => (dataColumns.includes(at) ? (row.padded?.[at] ?? cell) : cell)),
+    cells: row.cells.map((cell, at) => (dataColumns.includes(at) ? (spacedCell(row, at) ?? cell) : cell)),
   }));
 }

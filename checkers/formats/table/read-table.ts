@@ -6,6 +6,7 @@ import { requireHeapSpace } from '../../budget/heap-limit.ts';
 import { ABSENT, typeCode } from '../../history/columns.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { keyText } from '../../history/key-text.ts';
+import type { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { countValidUtf8Lines, requireStringSize } from '../readers/text-of-bytes.ts';
@@ -15,10 +16,11 @@ import { marks } from '../rules/imported-operation.ts';
 import { importValue } from '../rules/imported-value.ts';
 import { addCalls, indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, cellValue } from './call-columns.ts';
+import { withoutCommentedRows } from './commented-rows.ts';
 import { withMeantSpaces } from './meant-spaces.ts';
 import { scanTable } from './scan-table.ts';
 import { callsOf, type TableCall, valuesOf, withAllFields } from './table-calls.ts';
-import { columnsOf, type TimeColumn } from './table-columns.ts';
+import type { TimeColumn } from './table-columns.ts';
 import { checkExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
 import { type Row, rowsOf } from './table-rows.ts';
@@ -42,14 +44,15 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   const { notes, reading } = history;
   const scanned = history.keepsFields ? undefined : scanCalls(file.bytes, history);
   if (scanned !== undefined) {
-    file.bytes = Buffer.alloc(0);
+    // Calls that take no time may raise a question, for which the file is read again.
+    if (!scanned.start.some((time, call) => time === scanned.end[call])) file.bytes = Buffer.alloc(0);
     addCalls(scanned, history);
     return;
   }
   const text = textOf(file.bytes, notes);
   const layout = layoutOf(text);
   if (layout === undefined) throw missingHeaderError(text);
-  const rows = withMeantSpaces(dataRows(text, layout), layout, reading);
+  const rows = withMeantSpaces(dataRows(text, layout, history.ignored), layout, reading);
   if (!history.keepsFields) checkExtras(layout, rows, history.ignored);
   const { start, end, time } = layout.columns;
   const columns = [start, end, time].filter((column) => column !== undefined);
@@ -110,14 +113,20 @@ function missingHeaderError(text: string): FormatError {
 }
 
 /** The rows below the header, without a database client's footer. */
-export function dataRows(text: string, { separator, header }: Omit<TableLayout, 'columns'>): Row[] {
+export function dataRows(
+  text: string,
+  { separator, header }: Omit<TableLayout, 'columns'>,
+  ignored: IgnoredCounts,
+): Row[] {
   const columns = header.cells.length;
   requireHeapSpace(linesIn(text) * bytesPerRow);
-  // A key such as #general may come first. Before a process, a function or a time, the # can only comment out the row.
-  const startsWithText = !startsWithSyntax(header.cells);
-  const isData = (cells: readonly string[]): boolean =>
-    startsWithText && cells.length >= columns && cells.some((cell) => /^\d/.test(cell));
-  const rows = [...rowsOf(text, separator, isData)].filter((row) => row.line > header.line && !isFooter(row));
+  const isWhole = (cells: readonly string[]): boolean =>
+    cells.length >= columns && cells.some((cell) => /^\d/.test(cell));
+  const whole = [...rowsOf(text, separator, isWhole)].filter(
+    (row) => row.line > header.line && !isFooter(row),
+  );
+  const rows = withoutCommentedRows(whole, header);
+  ignored.add('record', 'commented out', whole.length - rows.length);
   for (const { line, cells } of rows) {
     const isTooLong = cells.slice(columns).some((cell) => cell !== '');
     if (cells.length >= columns && !isTooLong) continue;
@@ -126,11 +135,6 @@ export function dataRows(text: string, { separator, header }: Omit<TableLayout, 
     throw new FormatError(`${found}; expected ${columns}, as in the header${hint}`, { line });
   }
   return rows;
-}
-
-function startsWithSyntax(names: readonly string[]): boolean {
-  const { roles, start, end, time } = columnsOf(names.map((name) => name.replace(/^# */, '')));
-  return [roles.get('process'), roles.get('f'), roles.get('type'), start?.at, end?.at, time?.at].includes(0);
 }
 
 function linesIn(text: string): number {
