@@ -48,7 +48,7 @@ function bundleReportScript() {
  * replace the `tsc` of their project.
  */
 async function copyCompiler(hasNewTools) {
-  const [from, to] = [join(root, 'node_modules/@typescript/old'), join(dist, 'vendor/typescript.cjs')];
+  const [from, to] = [join(root, 'node_modules/typescript-6'), join(dist, 'vendor/typescript.cjs')];
   if (!hasNewTools && existsSync(to)) return;
   const read = (file) => readFileSync(join(from, file), 'utf8');
   writeFile(

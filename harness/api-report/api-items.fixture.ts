@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { commands } from '../cli/commands.ts';
 import { nameLists } from '../cli/help/listed-names.ts';
 import { behaviorLines } from './behavior-lines.fixture.ts';

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../repository/documents.fixture.ts';
 import { type Api, readApi } from './api-items.fixture.ts';

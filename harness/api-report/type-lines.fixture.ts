@@ -1,7 +1,7 @@
 // Describes types with one line per member, parameter and alternative, so that a compatible change only adds lines. A type that users
 // cannot import is spelled out wherever it is used, so renaming or moving it changes no line.
 
-import ts from 'typescript';
+import ts from 'typescript-6';
 
 export interface ApiItem {
   readonly line: string;

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { expect, it } from 'vitest';
 import { systems } from '../../cluster/systems/registry.ts';
 import { readSection, root } from './documents.fixture.ts';

@@ -204,7 +204,7 @@ export async function typeErrorsOf(directory: string, files: readonly string[]):
   const flags =
     '--noEmit --strict --noImplicitAny false --allowJs --checkJs --skipLibCheck --module nodenext --target es2023';
   const words = [
-    join(root, 'node_modules/@typescript/native/bin/tsc'),
+    join(root, 'node_modules/typescript/bin/tsc'),
     ...flags.split(' '),
     '--types',
     'node',

@@ -1,7 +1,7 @@
 // Finds the npm packages that a module or a declaration file needs.
 
 import { isBuiltin } from 'node:module';
-import ts from 'typescript';
+import ts from 'typescript-6';
 
 /** The bundler renames `require`. */
 const loader = /^(?:import|(?:__)?require(?:\$\d+)?)$/;

@@ -179,7 +179,7 @@ describe('the packed package', () => {
       execa(
         'node',
         [
-          join(root, 'node_modules/@typescript/native/bin/tsc'),
+          join(root, 'node_modules/typescript/bin/tsc'),
           '--noEmit',
           '--strict',
           '--skipLibCheck',

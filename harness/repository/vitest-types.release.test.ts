@@ -32,7 +32,7 @@ it.each(['4', '5'])('a test for Vitest %s compiles without skipLibCheck', async 
   await inProject`npm install --ignore-scripts --no-audit vitest@${major} vite @types/node@22`;
   // Afterwards, because npm removes the packages that it does not know.
   await installPackage(directory);
-  const compiler = join(root, 'node_modules/@typescript/native/bin/tsc');
+  const compiler = join(root, 'node_modules/typescript/bin/tsc');
   const flags = '--noEmit --strict --module nodenext --target esnext --types node'.split(' ');
   const { stdout, exitCode } = await inProject({ reject: false })`node ${compiler} ${flags} store.test.ts`;
   expect({ stdout, exitCode }).toEqual({ stdout: '', exitCode: 0 });

@@ -116,14 +116,10 @@ it('the TypeScript adapters compile in strict mode', { timeout: 300_000 }, async
   }
   const flags = '--noEmit --strict --noUncheckedIndexedAccess --skipLibCheck --module nodenext --types node';
   const files = objects.map((object) => `${object}/store.mts`);
-  const tsc = await execa(
-    'node',
-    ['node_modules/@typescript/native/bin/tsc', ...flags.split(' '), ...files],
-    {
-      cwd: place.path,
-      reject: false,
-    },
-  );
+  const tsc = await execa('node', ['node_modules/typescript/bin/tsc', ...flags.split(' '), ...files], {
+    cwd: place.path,
+    reject: false,
+  });
   expect([tsc.stdout, tsc.exitCode]).toEqual(['', 0]);
 });
 
@@ -200,6 +196,6 @@ async function linkPackages(): Promise<void> {
   const root = fileURLToPath(new URL('../../../', import.meta.url));
   await mkdir(join(place.path, 'node_modules'));
   await symlink(root, join(place.path, 'node_modules/faultline'));
-  for (const name of ['@typescript', '@types'])
+  for (const name of ['typescript', '@types'])
     await symlink(join(root, 'node_modules', name), join(place.path, 'node_modules', name));
 }

@@ -2,7 +2,7 @@
 // Node.js itself only strips types, so it cannot run enums, parameter properties or decorators.
 
 import { createRequire } from 'node:module';
-import type TypeScript from 'typescript';
+import type TypeScript from 'typescript-6';
 import { scriptPath } from '../../core/process/script-path.ts';
 
 export interface Transpiled {
