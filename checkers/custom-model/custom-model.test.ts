@@ -94,18 +94,19 @@ describe('a model with only init and step', () => {
         { length: 10 },
         (_, n): NewOp => ({ time: 0, type: 'invoke', process: n + 1, f: 'add', key: 'a', ...extOf(n) }),
       );
+      const reads = Array.from(sequential(read(5), read(4)), (op) => ({
+        ...op,
+        index: op.index + adds.length,
+      }));
       let steps = 0;
-      const { validity } = await checked(
-        History.of([...adds, ...Array.from(sequential(read(5), read(4)), ({ index: _, ...op }) => op)]),
-        {
-          init: () => 0,
-          step(count: number, { f }, result) {
-            steps++;
-            if (f === 'add') return legal(count + 1);
-            return result === undefined || result.value === count ? legal(count) : [];
-          },
+      const { validity } = await checked(History.of([...adds, ...reads]), {
+        init: () => 0,
+        step(count: number, { f }, result) {
+          steps++;
+          if (f === 'add') return legal(count + 1);
+          return result === undefined || result.value === count ? legal(count) : [];
         },
-      );
+      });
       expect(validity).toBe('invalid');
       return steps;
     };
