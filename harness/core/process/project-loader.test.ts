@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { noteProjectLoader, parsePreloads, projectLoader, splitNodeOptions } from './project-loader.ts';
+import { loaderState, parsePreloads, projectLoader, splitNodeOptions } from './project-loader.ts';
 
 it('finds the preloads among other flags, and makes their paths absolute', () => {
   const options = String.raw`--inspect --import tsx  -r "./a \"b.cjs" --loader="../c d.mjs" --no-warnings`;
@@ -13,11 +13,12 @@ it('finds the preloads among other flags, and makes their paths absolute', () =>
 it('passes nothing on until a loader has compiled a file', () => {
   onTestFinished(() => {
     vi.unstubAllEnvs();
+    loaderState.hasCompiled = false;
   });
   vi.stubEnv('NODE_OPTIONS', '--import=tsx');
   vi.stubEnv('TSX_TSCONFIG_PATH', 'other.json');
   expect(projectLoader()).toEqual({ inherited: [], fromCommandLine: [], variables: {} });
-  noteProjectLoader();
+  loaderState.hasCompiled = true;
   expect(projectLoader()).toMatchObject({
     inherited: [{ flag: '--import', specifier: 'tsx' }],
     variables: { TSX_TSCONFIG_PATH: 'other.json' },

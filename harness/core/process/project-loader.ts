@@ -18,16 +18,12 @@ export interface ProjectLoader {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-let hasCompiled = false;
-
-/** Records that another loader has compiled a user's file. */
-export function noteProjectLoader(): void {
-  hasCompiled = true;
-}
+/** Set once another loader has compiled a user's file. */
+export const loaderState = { hasCompiled: false };
 
 /** Empty until a loader has compiled a file, so that a debugger or a tracing agent alone stays in this process. */
 export function projectLoader(): ProjectLoader {
-  if (!hasCompiled) return { inherited: [], fromCommandLine: [], variables: {} };
+  if (!loaderState.hasCompiled) return { inherited: [], fromCommandLine: [], variables: {} };
   const names = Object.keys(process.env).filter((name) => /^(?:TSX|TS_NODE|SWC_NODE)_/.test(name));
   return {
     inherited: parsePreloads(splitNodeOptions(process.env['NODE_OPTIONS'] ?? ''), process.cwd()),

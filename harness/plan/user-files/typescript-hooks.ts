@@ -3,7 +3,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import type { LoadHookSync, ResolveHookSync } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { noteProjectLoader } from '../../core/process/project-loader.ts';
+import { loaderState } from '../../core/process/project-loader.ts';
 import { transpile } from './transpile.ts';
 
 /** The URLs that the project's loader has compiled to CommonJS, and all that they require. */
@@ -43,7 +43,7 @@ export const load: LoadHookSync = (url, context, next) => {
   const text = readFileSync(path, 'utf8');
   if (Buffer.from(loaded.source as string | Uint8Array).toString() === text) return transpile(path, text);
   // The project's loader, such as tsx, has compiled the file.
-  noteProjectLoader();
+  loaderState.hasCompiled = true;
   if (format?.startsWith('commonjs') !== true || !needsCommonJs(path, text)) return loaded;
   leftToLoader.add(url);
   return next(url, { ...context, format });
