@@ -5,6 +5,7 @@ export type AdditionName =
   | 'error-sample'
   | 'failover'
   | 'early-timeouts'
+  | 'late-faults'
   | 'growing-intervals'
   | 'quiet-waits'
   | 'write-once-keys'

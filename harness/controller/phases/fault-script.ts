@@ -15,6 +15,7 @@ import { awaitingWrites } from '../../nemesis/await-write.ts';
 import type { Fault } from '../../nemesis/nemesis.ts';
 import { outageSchedule } from '../../nemesis/outages.ts';
 import { recoveringOnStall } from './end-on-stall.ts';
+import { awaitingEachFault } from './late-faults.ts';
 import { withOvertime } from './overtime.ts';
 import type { ScheduleOptions } from './schedule-options.ts';
 
@@ -40,7 +41,9 @@ export function injectFaults(test: ScheduleOptions): OpGenerator {
   if (faultCalls !== undefined) return during(sleep(lengthMs), faultCalls);
   const takeover = findTakeover(test);
   const faults = test.faults.filter(({ name }) => !takeover?.faults.includes(name));
-  return during(takeover?.schedule(lengthMs) ?? sleep(lengthMs), randomFaults({ ...test, faults }));
+  const awaited = adds(test, 'late-faults') ? faults.map(({ band }) => band) : [];
+  const main = takeover?.schedule(lengthMs) ?? awaitingEachFault(awaited, lengthMs);
+  return during(main, randomFaults({ ...test, faults }));
 }
 
 function findTakeover({ faults }: ScheduleOptions): Fault['takeover'] {

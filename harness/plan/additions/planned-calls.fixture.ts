@@ -40,6 +40,7 @@ const [cut, heal] = [{ f: 'start-partition' }, { f: 'stop-partition' }];
 const partition: Partial<Fault> = {
   generator: phases(sleep(10_000), sequence([cut]), sleep(1_000), sequence([heal])),
   recovery: none,
+  band: { name: 'partition', from: [cut.f], to: [heal.f], colour: 'red' },
   failover: (timeoutMs) =>
     failover(
       {

@@ -2,6 +2,7 @@
 
 import { actions } from '../../../checkers/actions/steps.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import type { AdditionName, PlannedAdditions } from '../../facts/additions.ts';
 import { hasConsensusChecks } from '../../facts/raft-roles.ts';
 import { stormFault } from '../../facts/storm-conditions.ts';
@@ -60,6 +61,11 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
       !test.faults.includes(stormFault) &&
       test.workload.progressCalls !== undefined &&
       test.config.workload !== actions,
+  },
+  'late-faults': {
+    about: 'up to the time limit again, if a fault has not taken effect by then',
+    // Only in real time can a busy machine use up the time limit.
+    needs: (test) => hasRandomFaults(test) && !traitsOf(test.environment.name).hasVirtualTime,
   },
   'growing-intervals': {
     about: 'faults that begin half a second apart, and slow down as a simulated run gets longer',
