@@ -24,6 +24,8 @@ export interface LoadedHistory {
   readonly hasWholeOperations?: boolean;
   /** The file does not identify each call's client, so process numbers only distinguish overlapping calls. */
   readonly areClientsUnknown?: boolean;
+  /** @internal The file calls no operation ok, so those that have an end and no error count as that. */
+  readonly areSuccessesAssumed?: true;
   /** The line on which an event begins, by its index. */
   readonly lineOf?: (event: number) => number;
   /** @internal The calls show that null stands for an absent key. */

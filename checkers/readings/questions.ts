@@ -32,6 +32,17 @@ const table = {
     },
     assumption: 'a call that failed without an answer may have taken effect',
   },
+  fieldsMarkTimeouts: {
+    text: 'does it mark the calls that got no answer?',
+    answers: ['fields-are-details', 'fields-mark-timeouts'],
+    assumption: '%s marks the calls that got no answer',
+  },
+  falseIsAbsent: {
+    text: 'did the read fail, or find nothing?',
+    answers: ['false-is-failure', 'false-is-absent'],
+    assumption: 'a read with ok false found nothing',
+    isTried: 'without a violation',
+  },
   markersAreAbsent: {
     text: 'does it mean that the call found nothing?',
     answers: ['markers-are-values', 'markers-are-absent'],

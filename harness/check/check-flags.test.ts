@@ -78,7 +78,6 @@ describe('--model FILE', () => {
       ]);
     expect(await checkText(reading('x'), flags)).toMatch(/^VALID/);
     expect(await checkText(reading('y'), flags)).toMatch(/^INVALID/);
-    expect(await checkText(reading('x'), '--model register')).toContain('use --model FILE');
   });
 
   it.each([

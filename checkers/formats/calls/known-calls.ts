@@ -21,6 +21,7 @@ import { lockOwners } from './lock-owners.ts';
 import { nullKeys } from './null-keys.ts';
 import { softwareVersions } from './software-versions.ts';
 import { storedValues } from './stored-values.ts';
+import { timeoutMarks } from './timeout-marks.ts';
 import { unrecordedPolls } from './unrecorded-polls.ts';
 import { unusedErrors } from './unused-errors.ts';
 import { type UpdateRule, updateResults } from './update-results.ts';
@@ -143,11 +144,14 @@ export function withKnownCalls(
   if (own === undefined) return loaded;
   const settings = { reading: new Reading(), ...given };
   // The kv checker counts its unused errors itself.
-  const common = object === 'kv' ? [failedTimeouts, zeroCounts] : [failedTimeouts, zeroCounts, unusedErrors];
+  const common = [failedTimeouts, zeroCounts, ...(object === 'kv' ? [] : [unusedErrors])];
   // Readers that rebuild the history would turn an absent value in a cas back into null.
   const last = own === register ? [nullKeys] : [];
   try {
-    return [...own, ...common, ...last].reduce((read, reader) => reader(read, settings), loaded);
+    return [timeoutMarks, ...own, ...common, ...last].reduce(
+      (read, reader) => reader(read, settings),
+      loaded,
+    );
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     throw new HistoryFileError(name, loaded.lineOf?.(error.index), error.message);

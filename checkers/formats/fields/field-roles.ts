@@ -12,6 +12,8 @@ export type FieldRole =
   | 'success'
   /** True if the call did not complete normally. */
   | 'failure'
+  /** False if the call got no answer. */
+  | 'completion'
   /** A status code or word. */
   | 'status'
   /** False if a read found no value. */
@@ -29,8 +31,11 @@ export type FieldRole =
   /** May be the key, but often identifies the request or the client. */
   | 'identifier';
 
+const unansweredWords =
+  'timed_?out|timeout|unknown|indeterminate|indefinite|ambiguous|pending|uncertain|incomplete|in_doubt|maybe|info';
+
 const patterns: readonly (readonly [FieldRole, RegExp])[] = [
-  ['result', /^(?:res|reply|retval|(?:return|returned|result|output)_val(?:ue)?)$/],
+  ['result', /^(?:res|reply|retval)$/],
   ['data', /^(?:value|val|v|out|data|payload|body|got|observed|actual|values|elements|items|messages)$/],
   [
     'success',
@@ -38,10 +43,14 @@ const patterns: readonly (readonly [FieldRole, RegExp])[] = [
   ],
   [
     'failure',
-    /^(?:is_|was_)?(?:failed|aborted|rejected|rolled_back|conflict|timed_out|timeout|unknown|indeterminate)$/,
+    new RegExp(`^(?:is_|was_)?(?:failed|aborted|rejected|rolled_back|conflict|${unansweredWords})$`),
+  ],
+  [
+    'completion',
+    /^(?:is_|was_|has_)?(?:completed?|finished|done|answered|responded|acked|known|definite|certain)$/,
   ],
   ['status', /^(?:outcome|(?:http_)?status(?:_code)?|http_code)$/],
-  ['presence', /^(?:exists|present|found|hit)$/],
+  ['presence', /^(?:(?:is_|was_|key_|out_|output_|got_)?(?:exists|existed|present|found|hit)|has_value)$/],
   [
     'modifier',
     /^(?:(?:only_)?if_\w+|nx|xx|cas|(?:pre)?cond(?:ition)?|compare|(?:expect|expected|prev|previous|old)(?:_(?:val|value|version|rev|revision|etag|exist|kv|index))?|ttl(?:_\w+)?|expir(?:y|es?|ation)(?:_\w+)?|priority)$/,
@@ -120,12 +129,24 @@ export function reportsNoEffect(name: string, value: Json, f: string): boolean {
 /** Whether the field reports an error, after which the outcome may be unknown. */
 export function reportsError(name: string, value: Json, f: string): boolean {
   const role = roleOf(name);
-  if (role === 'failure')
-    return value === true || (typeof value === 'string' && /^(?:true|t|yes)$/i.test(value));
+  if (role === 'failure') return isSet(name, value);
+  if (role === 'completion') return isFalse(value);
   if (role !== 'status' || typeof value === 'object') return false;
   const status = String(value);
   if (status === '404') return !readCalls.has(f) && f !== 'delete';
   return /^[45]\d\d$|fail|error|abort|reject|conflict|mismatch|time[d_ -]*out|unknown|^false$/i.test(status);
+}
+
+/** Whether the field says that the call got no answer, and not only that it failed. */
+export function saysUnanswered(name: string, value: Json): boolean {
+  if (roleOf(name) === 'completion') return isFalse(value);
+  return new RegExp(`(?:^|_)(?:${unansweredWords})$`).test(plainName(name)) && isSet(name, value);
+}
+
+/** A `timeout` of 1 may be a second. */
+function isSet(name: string, value: Json): boolean {
+  if (value === 1) return plainName(name) !== 'timeout';
+  return value === true || (typeof value === 'string' && /^(?:true|t|yes)$/i.test(value));
 }
 
 /** Whether the value means false, including the spellings of tables and databases. */

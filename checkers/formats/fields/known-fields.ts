@@ -16,6 +16,7 @@ import { conditionalCalls, readCalls, reportsError, reportsNoEffect, roleOf } fr
 import { keyField } from './key-field.ts';
 import { presenceField } from './presence-field.ts';
 import { resultField } from './result-field.ts';
+import { unansweredField } from './unanswered-field.ts';
 
 /** Returns undefined if it does not use the field. Throws a HistoryError if the field's meaning is unclear. */
 export type FieldReader = (loaded: LoadedHistory, field: ExtraField) => LoadedHistory | undefined;
@@ -28,7 +29,15 @@ export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHi
   let loaded = recorded;
   try {
     rejectErrorsInOk(recorded.history);
+    // The other fields of a call without an answer say nothing, so those calls are found first.
+    const others: ExtraField[] = [];
     for (const field of extraFields(recorded.history)) {
+      const read = unansweredField(loaded, field);
+      loaded = read ?? loaded;
+      if (read === undefined) others.push(field);
+      else rejectUnsupported(loaded.history, field);
+    }
+    for (const field of others) {
       const { name } = field;
       rejectUnsupported(loaded.history, field);
       const read = applyField(loaded, field);

@@ -3,6 +3,7 @@
 import type { Buffer } from 'node:buffer';
 import { addJson, toLosslessJson } from '../readers/json-op.ts';
 import { readJsonItems } from '../readers/read-json-items.ts';
+import { wrapperMembers } from '../readers/wrapped-history.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { LineReader } from './line-reader.ts';
 import type { LineFormat } from './operation-lines.ts';
@@ -21,6 +22,7 @@ export class JsonLines implements LineFormat {
   }
 
   readLine(text: string, line: number): boolean {
+    if (this.#history.isUntouched && wrapperMembers(text, text.search(/\S/)).length > 0) return false;
     const json = /^[ \t]*\{/.test(text) ? toLosslessJson(text, this.#history) : undefined;
     if (json !== undefined) addJson(json, { line, column: 1 }, this.#history);
     return json !== undefined;

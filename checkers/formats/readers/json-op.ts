@@ -4,9 +4,10 @@ import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { isKeptByDouble } from '../../exact-number.ts';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
-import { type Json, maxNesting } from '../../json.ts';
+import { isJsonObject, type Json, maxNesting } from '../../json.ts';
 import { bare, findJsonError } from '../../json-errors.ts';
 import { roleOf } from '../fields/field-roles.ts';
+import { isWholeCall } from '../records/record-form.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { type Fields, marks } from '../rules/imported-operation.ts';
 import { namedMicroOps } from '../rules/micro-operations.ts';
@@ -21,15 +22,19 @@ type Members = { readonly [name: string]: Json };
 const literal = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 
 /**
- * Quotes the numbers that a double would round, if no checker compares them or the function of `--map` gets them first. Returns
- * undefined if the text has any other problem.
+ * Quotes the numbers that a double would round, if no checker compares them, if the function of `--map` gets them first, or if they
+ * are in a whole call, which is read like a table's row. Returns undefined if the text has any other problem.
  */
 export function toLosslessJson(text: string, { mapping }: ImportedHistory): string | undefined {
   if (findJsonError(text, maxNesting + 2, isOpField) === undefined) return text;
-  const quoted = mapping === undefined ? quoteLargeFields(text) : quoteLargeIntegers(text);
-  return quoted === text || findJsonError(quoted, maxNesting + 2, isOpField) !== undefined
-    ? undefined
-    : quoted;
+  const isLossless = (json: string): boolean => findJsonError(json, maxNesting + 2, isOpField) === undefined;
+  const fewQuoted = mapping === undefined ? quoteLargeFields(text) : text;
+  if (fewQuoted !== text && isLossless(fewQuoted)) return fewQuoted;
+  const allQuoted = quoteLargeIntegers(text);
+  if (!isLossless(allQuoted)) return undefined;
+  const record = JSON.parse(allQuoted) as Json;
+  const isRow = isJsonObject(record) && isWholeCall(new Map(Object.entries(record)));
+  return mapping !== undefined || isRow ? allQuoted : undefined;
 }
 
 function quoteLargeFields(text: string): string {

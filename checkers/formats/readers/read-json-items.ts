@@ -4,15 +4,33 @@ import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
 import { maxNesting } from '../../json.ts';
 import { bare, findJsonError, quoted } from '../../json-errors.ts';
+import { mapAdvice } from '../records/map-records.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { addJson, toLosslessJson } from './json-op.ts';
+import { endOfItem, nextItem } from './json-spans.ts';
 import { placeIn, TextPlaces } from './text-of-bytes.ts';
+import { wrapperMembers } from './wrapped-history.ts';
 
 /** Adds the ops of a text that begins on line `line`. Throws a FormatError, or a HistoryFileError. */
 export function readJsonItems(text: string, line: number, history: ImportedHistory): void {
+  const start = nextItem(text, 0, false);
+  const members = history.isUntouched ? wrapperMembers(text, start) : [];
+  const [ops, ...others] = members.filter(({ isHistory }) => isHistory);
+  if (ops === undefined || nextItem(text, endOfItem(text, start) ?? 0, false) < text.length)
+    return readItems(text, start, line, history);
+  if (others.length > 0)
+    throw new FormatError(
+      `found operations in ${bare([ops, ...others].map(({ name }) => name).join(', '))}; keep only one of these arrays, ${mapAdvice}`,
+      placeIn(text, ops.start, line),
+    );
+  for (const { name, isHistory } of members) if (!isHistory) history.ignored.add('field', name);
+  readItems(text.slice(0, ops.end), ops.start, line, history);
+}
+
+function readItems(text: string, start: number, line: number, history: ImportedHistory): void {
   const places = new TextPlaces(text, line);
   let array: 'none' | 'open' | 'closed' = 'none';
-  for (let at = nextItem(text, 0, false); at < text.length;) {
+  for (let at = start; at < text.length;) {
     const character = text.charAt(at);
     const unexpected = (allowed: string): FormatError =>
       new FormatError(
@@ -37,31 +55,6 @@ export function readJsonItems(text: string, line: number, history: ImportedHisto
   }
   if (array === 'open')
     history.cutOff(placeIn(text, text.length, line), placeIn(text, text.length, line).line);
-}
-
-/** Skips white space, and any commas after an item: missing and extra commas are accepted. */
-function nextItem(text: string, from: number, isAfterItem: boolean): number {
-  const blanks = isAfterItem ? ' \t\r\n,' : ' \t\r\n';
-  let at = from;
-  while (at < text.length && blanks.includes(text.charAt(at))) at++;
-  return at;
-}
-
-/** Undefined if the text ends within the item. */
-function endOfItem(text: string, start: number): number | undefined {
-  let depth = 0;
-  for (let at = start; at < text.length; at++) {
-    const character = text.charAt(at);
-    if (character === '"') {
-      for (at++; at < text.length && text.charAt(at) !== '"'; at++) if (text.charAt(at) === '\\') at++;
-      if (at >= text.length) return undefined;
-    } else if (character === '[' || character === '{') depth++;
-    else if (character === ']' || character === '}') {
-      if (depth === 0) return at;
-      if (--depth === 0) return at + 1;
-    } else if (depth === 0 && (character === ',' || character === '\n')) return at;
-  }
-  return depth === 0 ? text.length : undefined;
 }
 
 /** A syntax error before the item's last line means that the file is damaged, not truncated. */

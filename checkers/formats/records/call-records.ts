@@ -3,6 +3,7 @@
 import type { Place } from '../../history/history-file-error.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { isJsonObject, type Json } from '../../json.ts';
+import { bare } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';
 import { addWholeCalls } from '../table/read-table.ts';
@@ -18,12 +19,15 @@ import {
 import { columnsOf } from '../table/table-columns.ts';
 import { checkExtras } from '../table/table-extras.ts';
 import type { TableLayout } from '../table/table-layout.ts';
+import { mapAdvice } from './map-records.ts';
 import { porcupineOperation } from './porcupine-operation.ts';
 import type { RecordForm } from './record-form.ts';
+import { plainRecords } from './structs/plain-records.ts';
+import { namesOf, type Records } from './structs/record-fields.ts';
 
 /** How many of an operation's two times, its start and its end, the fields include. */
 export function countCallTimes(fields: Fields): number {
-  const names = [...fields.keys()];
+  const names = [...fields.keys()].filter((name) => typeof fields.get(name) !== 'boolean');
   const { start, end } = columnsOf(names);
   return [start, end].filter((column) => {
     const time = column === undefined ? undefined : fields.get(names[column.at] ?? '');
@@ -34,64 +38,67 @@ export function countCallTimes(fields: Fields): number {
 }
 
 export class CallRecords implements RecordForm {
-  readonly #columns = new Map<string, number>();
-  readonly #rows: { readonly line: number; readonly cells: string[] }[] = [];
   readonly #records: Fields[] = [];
-  /** By row, for Porcupine's operations. */
-  readonly #outputs = new Map<number, Json>();
-  readonly #readCell: CellReader = (text, name, row) => this.#records[row]?.get(name) ?? text;
+  readonly #lines: number[] = [];
 
-  add(record: Fields, place: Place, history: ImportedHistory): void {
-    const { line } = place;
-    if (!history.keepsFields && record.get('Input') !== undefined && record.get('Output') !== undefined)
-      throw new FormatError(
-        "found Porcupine's Input and Output, which only a custom model can interpret; use --model FILE",
-        place,
-      );
-    const porcupine = history.keepsFields ? porcupineOperation(record) : undefined;
-    if (porcupine !== undefined) this.#outputs.set(this.#rows.length, porcupine.output);
-    const fields = porcupine?.fields ?? record;
-    const cells: string[] = [];
-    for (const name of fields.keys()) {
-      const column = this.#columns.get(name) ?? this.#columns.size;
-      this.#columns.set(name, column);
-      cells[column] = textOf(fields.get(name) ?? null);
-    }
-    this.#rows.push({ line, cells });
-    this.#records.push(fields);
+  add(record: Fields, { line }: Place): void {
+    this.#records.push(record);
+    this.#lines.push(line);
   }
 
   end(history: ImportedHistory): void {
-    const names = [...this.#columns.keys()];
+    // A custom model interprets Porcupine's input and output itself.
+    const operations = history.keepsFields ? this.#records.map(porcupineOperation) : undefined;
+    const records =
+      operations?.map((operation, row) => operation?.fields ?? this.#records[row]!) ??
+      plainRecords(this.#records, history);
+    const names = namesOf(records);
+    const rows = records.map((record, row) => ({
+      line: this.#lines[row]!,
+      cells: names.map((name) => textOf(record.get(name) ?? null)),
+    }));
     const columns = columnsOf(names);
-    const [first] = this.#rows;
-    const layout = { separator: ',', header: { line: first?.line ?? 1, cells: names }, columns };
-    if (!history.keepsFields) checkExtras(layout, this.#rows, history.ignored);
+    const layout = { separator: ',', header: { line: this.#lines[0] ?? 1, cells: names }, columns };
     const { start, end, roles } = columns;
     if (start === undefined || end === undefined || !roles.has('f'))
-      throw new FormatError('f is missing; expected a function such as read or write', layout.header);
-    const known = callsOf(layout, this.#rows, this.#readCell);
-    const calls = history.keepsFields ? this.#withFieldsAndOutputs(known, layout) : known;
-    const value = names[roles.get('value') ?? -1] ?? '';
-    const result = resultColumnOf(layout)?.name ?? '';
-    const storesEmpty = calls.some(({ f }, at) => isPlainWrite(f) && this.#records[at]?.get(value) === '');
-    const values = calls.map(({ f, type, output, value: text, isValueResult }, at) => {
-      // A failed read may have an error in place of its result.
-      if (output === undefined && queryFunctions.has(f) && (type === 'fail' || type === 'info'))
-        return undefined;
-      if (!isValueResult)
-        return this.#records[at]?.get(value) ?? (text === '' ? undefined : this.#records[at]?.get(result));
-      return text === '' && !storesEmpty ? undefined : this.#records[at]?.get(result);
-    });
-    addWholeCalls(calls, values, { start, end }, false, history);
+      throw new FormatError(
+        `found the fields ${bare(names.join(', '))}, but no function such as read or write; record it as f, ${mapAdvice}`,
+        layout.header,
+      );
+    if (!history.keepsFields) checkExtras(layout, rows, history.ignored);
+    const readCell: CellReader = (text, name, row) => records[row]?.get(name) ?? text;
+    const known = callsOf(layout, rows, readCell);
+    const calls =
+      operations === undefined
+        ? known
+        : withAllFields(known, layout, readCell).map((call, row) => {
+            const output = operations[row]?.output;
+            return output === undefined ? call : { ...call, output };
+          });
+    addWholeCalls(calls, typedValues(calls, records, layout, history), { start, end }, false, history);
   }
+}
 
-  #withFieldsAndOutputs(calls: readonly TableCall[], layout: TableLayout): TableCall[] {
-    return withAllFields(calls, layout, this.#readCell).map((call, row) => {
-      const output = this.#outputs.get(row);
-      return output === undefined ? call : { ...call, output };
-    });
-  }
+/** The value of each call as its record has it, and not as text. */
+function typedValues(
+  calls: readonly TableCall[],
+  records: Records,
+  layout: TableLayout,
+  { keepsFields }: ImportedHistory,
+): (Json | undefined)[] {
+  const value = layout.header.cells[layout.columns.roles.get('value') ?? -1] ?? '';
+  const result = resultColumnOf(layout)?.name ?? '';
+  const storesEmpty = calls.some(({ f }, at) => isPlainWrite(f) && records[at]?.get(value) === '');
+  return calls.map(({ f, type, output, value: text, isValueResult }, at) => {
+    const isQuery = output === undefined && queryFunctions.has(f);
+    // A failed read may have an error in place of its result.
+    if (isQuery && (type === 'fail' || type === 'info')) return undefined;
+    // Go has no other string for an absent key.
+    const mayBeAbsent = isValueResult || (isQuery && !keepsFields);
+    if (mayBeAbsent && text === '' && !storesEmpty) return undefined;
+    if (isValueResult) return records[at]?.get(result);
+    return records[at]?.get(value) ?? (text === '' ? undefined : records[at]?.get(result));
+  });
 }
 
 function textOf(value: Json): string {

@@ -16,7 +16,7 @@ export function porcupineOperation(record: Fields): PorcupineOperation | undefin
   const names = [...record.keys()];
   const inputName = names.find((name) => /^input$/i.test(name));
   if (inputName === undefined) return undefined;
-  const { roles } = columnsOf(names);
+  const { roles } = columnsOf(names.filter((name) => name !== inputName));
   if (roles.has('value')) return undefined;
   const outputName = names.find((name) => /^output$/i.test(name)) ?? '';
   const input = record.get(inputName) ?? null;

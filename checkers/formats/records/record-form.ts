@@ -2,12 +2,15 @@
 // unambiguous record decides.
 
 import { FormatError, type Place } from '../../history/history-file-error.ts';
+import { isOpField } from '../../history/operation.ts';
 import { bare } from '../../json-errors.ts';
 import { isTransaction } from '../../transactions/micro-operation.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';
+import { columnsOf } from '../table/table-columns.ts';
 import { CallRecords, countCallTimes } from './call-records.ts';
 import { mapAdvice } from './map-records.ts';
+import { PairedEvents, phaseNameOf } from './paired-events.ts';
 import { TransactionRecords } from './transaction-records.ts';
 
 export interface RecordForm {
@@ -21,11 +24,22 @@ export function formOf(fields: Fields): RecordForm | undefined {
   const type = fields.get('type') ?? null;
   const isInvocation = invokes(fields);
   if (isWholeCall(fields)) return new CallRecords();
-  if (type === null) throw notAnEventError([...fields.keys()]);
   const isUnnamed = (fields.get('f') ?? null) === null;
-  if (isTransaction(fields.get('value')) && (isUnnamed || !isInvocation))
+  if (type !== null && isTransaction(fields.get('value')) && (isUnnamed || !isInvocation))
     return new TransactionRecords(isInvocation);
+  // One of Jepsen's events may lack its function by mistake.
+  const isJepsens = isInvocation && [...fields.keys()].every(isOpField);
+  const phase = isJepsens || (isInvocation && !isUnnamed) ? undefined : phaseNameOf(fields);
+  if (phase !== undefined) return new PairedEvents(fields, phase);
+  if (type === null) throw notAnEventError([...fields.keys()]);
   return undefined;
+}
+
+/** Whether a history may begin with this record. A fault has times too, but no client and no data. */
+export function isHistoryRecord(fields: Fields): boolean {
+  const { roles } = columnsOf([...fields.keys()]);
+  const isOfClient = roles.has('process') || roles.has('key') || roles.has('value');
+  return isOfClient && (countCallTimes(fields) > 0 || phaseNameOf(fields) !== undefined);
 }
 
 export function isWholeCall(fields: Fields): boolean {
@@ -50,6 +64,6 @@ function notAnEventError(names: readonly string[]): FormatError {
   }
   const found = names.length === 0 ? 'no fields' : `the fields ${bare(names.join(', '))}`;
   return new FormatError(
-    `found ${found}; expected type (invoke, ok, fail or info) for an event, or start and end for a complete operation; rename the fields, ${mapAdvice}`,
+    `found ${found}; expected type (invoke, ok, fail or info) for an event, or start and end for a complete operation; record those, ${mapAdvice}`,
   );
 }

@@ -42,6 +42,10 @@ export class ImportedHistory {
   #keyed: boolean | undefined;
   /** Set by a reader that assigns processes to calls that have none. */
   areClientsUnknown = false;
+  /** See `LoadedHistory.areSuccessesAssumed`. */
+  areSuccessesAssumed = false;
+  /** Set by a reader whose times only number the events. */
+  hasOnlyOrder = false;
   /** See `ReadOptions.keepsFields`. */
   keepsFields = false;
   /** The index of the last op in the file minus its position in the history. */
@@ -65,6 +69,12 @@ export class ImportedHistory {
     this.#name = name;
     this.style = style;
     this.#keyed = keyed;
+  }
+
+  /** Whether the next record is the first, and no function of `--map` is to get it as it is. */
+  get isUntouched(): boolean {
+    const hasRecords = this.builder.length > 0 || this.#held.length > 0 || this.#form !== undefined;
+    return !hasRecords && this.mapping === undefined;
   }
 
   /** Adds a record of the file. Throws a HistoryFileError. */
@@ -209,6 +219,7 @@ export class ImportedHistory {
     }
     const notes = [...this.notes, ...this.#notes()];
     let history = this.builder.build();
+    if (this.hasOnlyOrder) history = history.withColumns({ time: new Float64Array(history.length) });
     this.#refuseUninvoked(history);
     const keyedBy = this.#keyed === undefined && this.style !== 'own' ? firstKeyedRead(history) : undefined;
     if (keyedBy !== undefined) {
@@ -227,6 +238,7 @@ export class ImportedHistory {
       ...(ignored.length === 0 ? {} : { ignored }),
       ...(this.lines === undefined ? {} : { hasWholeOperations: true }),
       ...(this.areClientsUnknown || this.renumbering.names.has('') ? { areClientsUnknown: true } : {}),
+      ...(this.areSuccessesAssumed ? { areSuccessesAssumed: true } : {}),
       lineOf: (event) => this.#placeOf(event).line,
       ...(this.#truncated === undefined ? {} : { truncated: this.#truncated }),
       ...(ambiguity === undefined ? {} : { ambiguity }),

@@ -392,8 +392,8 @@ describe('a table is rejected with the line of the error', () => {
     ],
     [['f,key,payload,start,end', 'write,a,1,1,2'], 'h:1: found no value column, but payload may be it'],
     [
-      ['f,value,status,start,end', 'write,1,error,1,2'],
-      'h:2: status is error; expected ok, fail (it definitely had no effect) or info',
+      ['f,value,status,start,end', 'write,1,retry,1,2'],
+      'h:2: status is retry; expected ok, fail (it definitely had no effect) or info',
     ],
     [[head], 'h: contains no operations'],
   ])('%j', (lines, message) => {

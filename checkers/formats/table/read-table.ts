@@ -20,7 +20,7 @@ import { withoutCommentedRows } from './commented-rows.ts';
 import { withMeantSpaces } from './meant-spaces.ts';
 import { scanTable } from './scan-table.ts';
 import { callsOf, type TableCall, valuesOf, withAllFields } from './table-calls.ts';
-import type { TimeColumn } from './table-columns.ts';
+import { digitsOf, type TimeColumn, type Unit } from './table-columns.ts';
 import { checkExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
 import { type Row, rowsOf } from './table-rows.ts';
@@ -83,7 +83,8 @@ export function addWholeCalls(
   history: ImportedHistory,
 ): void {
   const { start, end } = columns;
-  const times = new TimeReader(start.unit ?? end.unit ?? likelyUnit(longestOf(calls, start)), hasCommas);
+  const times = new TimeReader(start.unit ?? end.unit ?? unitOfTimes(calls, start), hasCommas);
+  history.areSuccessesAssumed = !calls.some(({ type }) => type === 'ok');
   addCalls(columnsOfCalls(calls, values, columns, times, history), history);
 }
 
@@ -164,6 +165,14 @@ function commasInTimes(
   return undefined;
 }
 
+/** Nanoseconds since the start of a run can have the size of seconds since 1970, but no run takes months. */
+function unitOfTimes(rows: readonly Row[], column: TimeColumn): Unit {
+  const unit = likelyUnit(longestOf(rows, column));
+  const timeOf = ({ cells }: Row): number => Number(cells[column.at]);
+  const distanceNs = (row: Row): number => Math.abs(timeOf(row) - timeOf(rows[0]!)) * 10 ** digitsOf(unit);
+  return rows.some((row) => distanceNs(row) > Number.MAX_SAFE_INTEGER / 2) ? 'ns' : unit;
+}
+
 /** The longest text among the times of a column. It is the best indication of their unit. */
 function longestOf(rows: readonly Row[], { at }: TimeColumn): string {
   return rows.reduce((longest, { cells }) => {
@@ -178,7 +187,7 @@ function columnsOfCalls(
   values: readonly (Json | undefined)[],
   { start, end }: Readonly<Record<'start' | 'end', TimeColumn>>,
   times: TimeReader,
-  { notes, builder: { dictionary } }: ImportedHistory,
+  { notes, keepsFields, builder: { dictionary } }: ImportedHistory,
 ): CallColumns {
   const endOf = ({ cells }: Row): string => cells[end.at] ?? '';
   const columns = callColumns(calls.length, true);
@@ -187,7 +196,9 @@ function columnsOfCalls(
   for (const [index, call] of calls.entries()) {
     const { line, cells, type } = call;
     const from = times.read(cells[start.at] ?? '', start, line);
-    const isMissing = type === 'info' || isPlaceholder(endOf(call)) || times.isMissing(endOf(call));
+    const isUnset = endOf(call) === '0' && from > 0n;
+    const isMissing =
+      type === 'info' || isUnset || isPlaceholder(endOf(call)) || times.isMissing(endOf(call));
     if (type === 'invoke')
       throw new FormatError('type is invoke in a row that has an end time; expected ok, fail or info', {
         line,
@@ -222,7 +233,8 @@ function columnsOfCalls(
     columns.node[index] = call.node === '' ? ABSENT : dictionary.intern(call.node);
     columns.value[index] = dictionary.intern(importValue(values[index] ?? null));
     if (call.error !== '') columns.error.set(index, dictionary.intern({ code: call.error }));
-    if (call.ext !== undefined) columns.ext.set(index, call.ext);
+    if (call.ext !== undefined)
+      columns.ext.set(index, keepsFields ? call.ext : Object.fromEntries(extraEntries(call.ext)));
     if (call.output !== undefined) columns.output.set(index, dictionary.intern(call.output ?? undefined));
   }
   makeTimesRelative(columns);
@@ -248,6 +260,11 @@ function addEvents(
   }
 }
 
+/** An op has a `found` of its own, with another meaning. */
+function extraEntries(ext: NonNullable<TableCall['ext']>): [string, Json][] {
+  return Object.entries(ext).map(([name, each]) => [name === 'found' ? marks.otherFound : name, each]);
+}
+
 /** The number or the name of the process. */
 function processOf(client: string): number | string {
   return /^(?:0|[1-9]\d{0,8})$/.test(client) ? Number(client) : client;
@@ -266,9 +283,7 @@ function addOp(
   { process, type, time, value, error }: TableOp,
   history: ImportedHistory,
 ): void {
-  const fields = new Map<string, Json>(
-    Object.entries(ext ?? {}).map(([name, each]) => [name === 'found' ? marks.otherFound : name, each]),
-  );
+  const fields = new Map<string, Json>(extraEntries(ext ?? {}));
   fields.set('process', process).set('type', type).set('time', time).set('f', f);
   if (key !== '') fields.set('key', cellValue(key));
   if (node !== '') fields.set('node', node);

@@ -11,7 +11,7 @@ import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
 import { indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, firstCalls } from './call-columns.ts';
-import { isErrorCell, noteOfPlaceholders, outcomes, queryFunctions } from './table-calls.ts';
+import { isErrorCell, noteOfPlaceholders, outcomes, queryFunctions, vagueFailures } from './table-calls.ts';
 import { digitsOf, isResultColumn, type Role, type TimeColumn } from './table-columns.ts';
 import { countDropped, isMetadata } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
@@ -345,7 +345,7 @@ class TableScanner {
       isResultColumn(header.cells[columns.roles.get('type') ?? -1] ?? '')
     )
       throw new UnsupportedTable();
-    return typeCode[type] + (name === 'false' ? UNCONFIRMED : 0);
+    return typeCode[type] + (vagueFailures.includes(name) ? UNCONFIRMED : 0);
   }
 
   /** Replaces the cells by their values. Returns a note if any were placeholders. */

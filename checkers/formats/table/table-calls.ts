@@ -7,9 +7,9 @@ import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import type { Reading } from '../../readings/reading.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
-import { conditionalCalls, roleOf } from '../fields/field-roles.ts';
+import { conditionalCalls } from '../fields/field-roles.ts';
 import { type ResultCells, resultWins } from './query-results.ts';
-import { isResultColumn, plainName, type Role } from './table-columns.ts';
+import { isResultColumn, type Role, resultNameOf } from './table-columns.ts';
 import { isExtraField } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import type { Row } from './table-rows.ts';
@@ -39,15 +39,28 @@ export interface TableCall extends Row {
 /** Functions whose value is their result and not their argument. */
 export const queryFunctions: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'pop', 'list']);
 
+/** These do not say whether the call took effect. */
+export const vagueFailures: readonly string[] = ['false', 'failed', 'failure', 'error', 'err'];
+
 /** Maps the words that tables use for outcomes to op types. */
 export const outcomes: ReadonlyMap<string, Type> = new Map([
   ...['invoke', 'ok', 'fail', 'info'].map((type) => [type, type as Type] as const),
-  ...['success', 'true', 'succeeded'].map((word) => [word, 'ok'] as const),
-  ...['false', 'unknown', 'timeout', 'indeterminate'].map((word) => [word, 'info'] as const),
+  ...['success', 'true', 'succeeded', 'completed', 'committed'].map((word) => [word, 'ok'] as const),
+  ...[
+    'unknown',
+    'timeout',
+    'timed_out',
+    'indeterminate',
+    'ambiguous',
+    'uncertain',
+    'pending',
+    ...vagueFailures,
+  ].map((word) => [word, 'info'] as const),
 ]);
 
-/** The outcome that an HTTP status implies. Only "not found" and "precondition failed" rule out an effect, and 202 promises none yet. */
-function httpOutcome(status: string): Type | undefined {
+/** The outcome that a status implies. Only "not found" and "precondition failed" rule out an effect, and 202 promises none yet. */
+function statusOutcome(status: string): Type | undefined {
+  if (/^(?:not[-_ ]?found|(?:cas[-_ ])?mismatch)$/.test(status)) return 'fail';
   if (!/^[2-5]\d\d$/.test(status)) return undefined;
   if (status === '404' || status === '412') return 'fail';
   return status.startsWith('2') && status !== '202' ? 'ok' : 'info';
@@ -58,10 +71,8 @@ export type CellReader = (text: string, name: string, row: number) => Json;
 
 /** The column of results that are recorded apart from the arguments. Without one for outcomes, it may hold those too. */
 export function resultColumnOf({ header, columns }: TableLayout): { at: number; name: string } | undefined {
-  const at = header.cells.findIndex(
-    (name, index) => index !== columns.end?.at && roleOf(name) === 'result' && plainName(name) !== 'found',
-  );
-  return at === -1 ? undefined : { at, name: header.cells[at] as string };
+  const name = resultNameOf(header.cells.filter((_, at) => at !== columns.end?.at));
+  return name === undefined ? undefined : { at: header.cells.indexOf(name), name };
 }
 
 /** Throws a FormatError. */
@@ -105,9 +116,10 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       : known('type')
           .toLowerCase()
           .replace(/^(\d{3})[.,]0+$/, '$1');
-    const status = hasResults ? undefined : httpOutcome(outcome);
+    const status = hasResults && /^\d/.test(outcome) ? undefined : statusOutcome(outcome);
     const type = outcomes.get(outcome) ?? status;
-    const error = known('error') || ((status ?? 'ok') === 'ok' ? '' : outcome);
+    const error =
+      (saysNoError(known('error')) ? '' : known('error')) || ((status ?? 'ok') === 'ok' ? '' : outcome);
     if (type === undefined && outcome !== '') {
       const allowed = hasResults
         ? 'add a type column with ok, fail or info, so that this one can hold results'
@@ -116,7 +128,7 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
     }
     const texts = extras.map(({ at, name }) => [name, cells[at] ?? ''] as const);
     if (hasResultAsType) texts.push([typeName, cell('type')]);
-    const result = texts.find(([name]) => name === resultColumn?.name)?.[1] ?? '';
+    const result = hasOwnColumn || hasResultAsType ? (cells[resultColumn?.at ?? -1] ?? '') : '';
     // What a query returned is read like the values that were written. Only a list has an argument too.
     const isWinner = hasOwnColumn && wins(resultCells(cells));
     const isStatus =
@@ -155,9 +167,14 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       output: isOutput ? readCell(result, resultColumn?.name ?? '', row) : undefined,
       ext: fields.length === 0 ? undefined : Object.fromEntries(fields),
       type: isResult ? 'ok' : (type ?? (error === '' ? undefined : 'info')),
-      isIndeterminate: outcome === '' || outcome === 'false',
+      isIndeterminate: outcome === '' || vagueFailures.includes(outcome),
     };
   });
+}
+
+/** What programs write in place of an error if there was none. */
+function saysNoError(text: string): boolean {
+  return /^(?:ok|<nil>|false|0)$/i.test(text);
 }
 
 export function isPlainWrite(f: string): boolean {

@@ -26,28 +26,33 @@ export interface TableColumns {
 }
 
 const processNames = splitNames(
-  'process proc client thread worker session process_id client_id thread_id worker_id session_id pid',
+  'process proc client thread worker session process_id client_id thread_id worker_id session_id pid cid',
 );
 
 /** The names for each role. The first one that the table has is used. */
 const names: Readonly<Record<Role, readonly string[]>> = {
   process: processNames,
   // `type` is the function if no other column is, and otherwise the outcome.
-  f: splitNames('f op operation function func fn op_type operation_type call method action command type'),
+  f: splitNames(
+    'f op operation function func fn op_type operation_type op_kind op_name call method action command cmd kind type',
+  ),
   key: splitNames('key k register object key_name register_id object_id'),
-  value: splitNames('value val v arg argument'),
+  value: splitNames(
+    'value val v arg argument input input_value input_val in in_value in_val write_value write_val put_value',
+  ),
   type: splitNames('type status outcome state result success succeeded successful ok'),
   node: splitNames('node host server replica node_id'),
-  error: splitNames('error err error_message exception'),
+  error: splitNames('error err error_message error_msg err_msg error_code err_code exception'),
 };
 
 function splitNames(words: string): readonly string[] {
   return words.split(' ');
 }
 
-const starts = /^(?:start|started|begin|began|begun|invoke|invoked|invocation|call|called|request|sent)$/;
+const starts =
+  /^(?:start|started|begin|began|begun|invoke|invoked|invocation|inv|call|called|request|sent|issued)$/;
 const ends =
-  /^(?:end|ended|finish|finished|complete|completed|completion|return|returned|response|responded|done|stop|stopped|received)$/;
+  /^(?:end|ended|finish|finished|complete|completed|completion|return|returned|ret|response|resp|respond|responded|done|stop|stopped|received)$/;
 /** Names that mean a time even without a suffix such as `_at` or `_ms`. */
 const plainTimes =
   /^(?:start|started|begin|began|invoke|invoked|end|ended|finish|finished|complete|completed)$/;
@@ -105,7 +110,24 @@ export function isTimeName(name: string): boolean {
 
 /** Whether the column holds the results of calls, separately from their arguments. */
 export function isResultColumn(name: string): boolean {
-  return /^(?:result|output|answer|response|returned|return|ret|read_value|found)$/.test(plainName(name));
+  return (
+    resultNames.test(plainName(name)) ||
+    /^(?:result|answer|response|returned|return|ret|found)$/.test(plainName(name))
+  );
+}
+
+/** Names that can only be what a call returned, whereas `result` or `response` may hold a status. */
+const resultNames =
+  /^(?:output|(?:output|out|got|observed|read|result|ret|return|returned|response|resp)_val(?:ue)?)$/;
+
+/** Among these columns, the one with the results of calls. */
+export function resultNameOf(found: readonly string[]): string | undefined {
+  const named = (pattern: RegExp): string | undefined => found.find((name) => pattern.test(plainName(name)));
+  return (
+    named(resultNames) ??
+    named(/^(?:out|got|observed|actual)$/) ??
+    named(/^(?:result|res|answer|response|reply|returned|return|ret|retval)$/)
+  );
 }
 
 /** Whether the column may mark failed calls. */
@@ -145,7 +167,10 @@ function splitUnit(name: string): { readonly word: string; readonly unit: Unit |
  */
 function isTimeNamed(name: string, pattern: RegExp, mayBePlain: boolean): boolean {
   const { word, unit } = splitUnit(name);
-  const bare = word.replace(/^(?:time|ts|t)_|_(?:time|timestamp|ts|at|date)(?:_utc)?$/, '');
+  const bare = word.replace(
+    /^(?:time|ts|t)_|_(?:time|timestamp|ts|t|at|date|unix|mono|tick)(?:_utc|_unix)?$/,
+    '',
+  );
   if (events.test(bare)) return pattern === events;
   return pattern.test(bare) && (mayBePlain || unit !== undefined || bare !== word || plainTimes.test(bare));
 }

@@ -10,8 +10,8 @@ const dated =
   /^(\d{4}[-/]\d\d[-/]\d\d|\d\d\.\d\d\.\d{4})[T ](\d\d:\d\d)(?::(\d\d)(?:[.,](\d{1,12}))?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?(?: [A-Z]{3,5})?(?: m=\S{1,30})?$/i;
 /** 01/02/2024 may be 1 February or 2 January. */
 const ambiguous = /^\d{1,2}\/\d{1,2}\/\d{2,4}\b/;
-/** Placeholders for the end of a call that did not end. */
-const noTime = /^(?:-1|[+-]?inf(?:inity)?|nan|nat|9223372036854775807)$/i;
+/** Placeholders for the end of a call that did not end, such as Go's zero time and the largest integers. */
+const noTime = /^(?:-1|[+-]?inf(?:inity)?|nan|nat|0001-01-01T00:00:00Z|[4-9]\d{18}|\d{20})$/i;
 
 export class TimeReader {
   readonly #unit: Unit;

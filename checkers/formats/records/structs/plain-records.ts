@@ -1,0 +1,23 @@
+// Turns the records that a program writes from its own structs into records with the fields of a table's row.
+
+import { casFields } from './cas-fields.ts';
+import { flags, flagsNamedLikeTimes } from './flags.ts';
+import { nestedStructs } from './nested-structs.ts';
+import { numberedFunctions } from './numbered-functions.ts';
+import type { RecordStep } from './record-fields.ts';
+import { unnamedResults } from './unnamed-results.ts';
+import { unusedResults } from './unused-results.ts';
+
+/** Each step may rely on those before it. */
+const steps: readonly RecordStep[] = [
+  nestedStructs,
+  flagsNamedLikeTimes,
+  numberedFunctions,
+  unnamedResults,
+  flags,
+  casFields,
+  unusedResults,
+];
+
+export const plainRecords: RecordStep = (records, context) =>
+  steps.reduce((read, step) => step(read, context), records);

@@ -1,0 +1,29 @@
+// One struct serves all calls, so an update that returns nothing has a zero value as its result.
+
+import type { Fields } from '../../rules/imported-operation.ts';
+import { isPlainWrite } from '../../table/table-calls.ts';
+import { resultNameOf } from '../../table/table-columns.ts';
+import {
+  changed,
+  functionReader,
+  isCas,
+  isDelete,
+  isUnset,
+  otherNames,
+  type RecordStep,
+} from './record-fields.ts';
+
+/** Removes the results of an update if they are zero values in all of its calls. */
+export const unusedResults: RecordStep = (records) => {
+  const name = resultNameOf(otherNames(records));
+  if (name === undefined) return records;
+  const functionOf = functionReader(records);
+  // False is how an update says that it was refused.
+  const hasResult = (record: Fields): boolean => !isUnset(record.get(name)) || record.get(name) === false;
+  const withResults = new Set(records.filter(hasResult).map(functionOf));
+  const isUnused = (f: string): boolean =>
+    !withResults.has(f) && (isPlainWrite(f) || isDelete(f) || isCas(f) || f === 'append');
+  return records.map((record) =>
+    isUnused(functionOf(record)) ? changed(record, { [name]: undefined }) : record,
+  );
+};
