@@ -119,6 +119,19 @@ const recorders: Record<string, (all: Timed[]) => string> = {
     lines(
       all.map((call) => ({ ...flat(call), status: call.timedOut ? 'fail' : 'ok', uncertain: call.timedOut })),
     ),
+  'a value in the input of reads, and a tagged result': (all) =>
+    lines(
+      all.map((call) => ({
+        input: { op: call.op, key: 'x', value: input(call) || 'a' },
+        result: call.timedOut
+          ? { type: 'err' }
+          : output(call)
+            ? { type: 'value', value: call.value }
+            : { type: 'nil' },
+        existed: call.id === 1,
+        ...times(call),
+      })),
+    ),
   'random client IDs and OK for no error': (all) =>
     lines(
       all.map((call) => ({

@@ -11,12 +11,17 @@ import { plainName } from '../table/table-columns.ts';
 import { isAcknowledgement } from './classify-result.ts';
 import type { CallReader } from './known-calls.ts';
 
+/** Flags that are plainly what a call returned. */
+const resultFlags = /^(?:key_|was_)?(?:existed|deleted|removed|created)$/;
+
 /** Asks whether an unchecked field marks timeouts, unless the file says that its calls succeeded. */
 export const timeoutMarks: CallReader = (loaded, { reading, skipResults }) => {
   const { history, notes, ignored = [] } = loaded;
   const unchecked = new Set(ignored.flatMap(({ kind, name }) => (kind === 'field' ? name : [])));
   if (skipResults === true || unchecked.size === 0 || phases(history).length > 0) return loaded;
-  const marks = extraFields(history, (name) => unchecked.has(name) && roleOf(name) === undefined)
+  const isUnknown = (name: string): boolean =>
+    unchecked.has(name) && roleOf(name) === undefined && !resultFlags.test(plainName(name));
+  const marks = extraFields(history, isUnknown)
     .map((field) => ({ name: bare(field.name), completions: markedCompletions(loaded, field) }))
     .filter(({ completions }) => completions.length > 0);
   const names = marks.map(({ name }) => name).join(' or ');

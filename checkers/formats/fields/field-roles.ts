@@ -50,7 +50,7 @@ const patterns: readonly (readonly [FieldRole, RegExp])[] = [
     /^(?:is_|was_|has_)?(?:completed?|finished|done|answered|responded|acked|known|definite|certain)$/,
   ],
   ['status', /^(?:outcome|(?:http_)?status(?:_code)?|http_code)$/],
-  ['presence', /^(?:(?:is_|was_|key_|out_|output_|got_)?(?:exists|existed|present|found|hit)|has_value)$/],
+  ['presence', /^(?:(?:is_|was_|key_|out_|output_|got_)?(?:exists|present|found|hit)|has_value)$/],
   [
     'modifier',
     /^(?:(?:only_)?if_\w+|nx|xx|cas|(?:pre)?cond(?:ition)?|compare|(?:expect|expected|prev|previous|old)(?:_(?:val|value|version|rev|revision|etag|exist|kv|index))?|ttl(?:_\w+)?|expir(?:y|es?|ation)(?:_\w+)?|priority)$/,

@@ -108,7 +108,7 @@ export function textOf(bytes: Buffer, notes: string[]): string {
 function missingHeaderError(text: string): FormatError {
   const [first] = rowsOf(text, firstSeparator(text));
   const found = first === undefined ? 'nothing' : `the columns ${bare(first.cells.join(', '))}`;
-  return new FormatError(`found ${found}; expected ${expectedColumns}; rename the columns, ${mapAdvice}`, {
+  return new FormatError(`found ${found}; expected ${expectedColumns}; record those, ${mapAdvice}`, {
     line: first?.line ?? 1,
   });
 }

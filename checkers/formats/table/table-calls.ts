@@ -8,6 +8,7 @@ import { bare } from '../../json-errors.ts';
 import type { Reading } from '../../readings/reading.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { conditionalCalls } from '../fields/field-roles.ts';
+import { mapAdvice } from '../records/map-records.ts';
 import { type ResultCells, resultWins } from './query-results.ts';
 import { isResultColumn, type Role, resultNameOf } from './table-columns.ts';
 import { isExtraField } from './table-extras.ts';
@@ -45,7 +46,9 @@ export const vagueFailures: readonly string[] = ['false', 'failed', 'failure', '
 /** Maps the words that tables use for outcomes to op types. */
 export const outcomes: ReadonlyMap<string, Type> = new Map([
   ...['invoke', 'ok', 'fail', 'info'].map((type) => [type, type as Type] as const),
-  ...['success', 'true', 'succeeded', 'completed', 'committed'].map((word) => [word, 'ok'] as const),
+  ...['success', 'true', 'succeeded', 'completed', 'committed', 'value', 'found'].map(
+    (word) => [word, 'ok'] as const,
+  ),
   ...[
     'unknown',
     'timeout',
@@ -124,7 +127,7 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       const allowed = hasResults
         ? 'add a type column with ok, fail or info, so that this one can hold results'
         : 'expected ok, fail (it definitely had no effect) or info (the outcome is unknown)';
-      throw new FormatError(`${bare(typeName)} is ${bare(cell('type'))}; ${allowed}`, { line });
+      throw new FormatError(`${bare(typeName)} is ${bare(cell('type'))}; ${allowed}, ${mapAdvice}`, { line });
     }
     const texts = extras.map(({ at, name }) => [name, cells[at] ?? ''] as const);
     if (hasResultAsType) texts.push([typeName, cell('type')]);

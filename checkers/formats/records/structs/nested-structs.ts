@@ -4,7 +4,16 @@ import { isJsonObject, type Json, sameValue } from '../../../json.ts';
 import { isVersionName, roleOf } from '../../fields/field-roles.ts';
 import type { Fields } from '../../rules/imported-operation.ts';
 import { columnsOf, plainName } from '../../table/table-columns.ts';
-import { changed, nameOfRole, namesOf, type RecordStep, type Records, readerOf } from './record-fields.ts';
+import {
+  changed,
+  functionReader,
+  isRead,
+  nameOfRole,
+  namesOf,
+  type RecordStep,
+  type Records,
+  readerOf,
+} from './record-fields.ts';
 
 const inputNames = /^(?:input|in|args|arguments|params|request|req|cmd|command|op|operation)$/;
 const outputNames = /^(?:output|out|response|resp|result|res|reply|observed|ret|outcome)$/;
@@ -25,8 +34,16 @@ export const nestedStructs: RecordStep = (records) => {
     (struct) => describesReply(struct) && (input !== undefined || !struct.members.some(isVersionName)),
   );
   if (output === undefined || (input === undefined && storesObjects())) return calls;
-  return flattened(calls, output, 'output');
+  return flattened(input === undefined ? calls : withoutReadArguments(calls), output, 'output');
 };
+
+/** A generator may give every call a value. In a read's input, that is not what it returned. */
+function withoutReadArguments(records: Records): Records {
+  const [functionOf, value] = [functionReader(records), nameOfRole(namesOf(records), 'value') ?? 'value'];
+  return records.map((record) =>
+    isRead(functionOf(record)) ? changed(record, { [value]: undefined }) : record,
+  );
+}
 
 /** The fields with such a name that hold nothing but objects. */
 function structsIn(records: Records, names: RegExp): Struct[] {
