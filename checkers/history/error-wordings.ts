@@ -41,7 +41,7 @@ export const wordings: readonly Wording[] = [
   ['rejected', 'nats: wrong last sequence: 7', 'code', /(bad|wrong)(version|revision|lastsequence)/],
   ['rejected', 'BlobAlreadyExists', 'code', /(node|key|blob|object)(already)?exists|alreadyexists/],
   ['absent', 'HTTP 404', 'code', /(http)?404(notfound)?/],
-  ['absent', 'NoSuchKey', 'code', /(key|blob|object)?notfound|nosuchkey|nonode|keydoesnotexist/],
+  ['absent', 'NoSuchKey', 'code', /(key|blob|object)?notfound|nosuchkey|errnokey|nonode|keydoesnotexist/],
   ['empty', 'queue is empty', 'code', /(err)?((queue|stack)(is)?empty|empty(queue|stack)?|nosuchelement)/],
 
   // Timeouts, other than those of connecting

@@ -33,9 +33,9 @@ const table = {
     assumption: 'a call that failed without an answer may have taken effect',
   },
   fieldsMarkTimeouts: {
-    text: 'does it mark the calls that got no answer?',
+    text: 'does it mark the calls that timed out or were refused?',
     answers: ['fields-are-details', 'fields-mark-timeouts'],
-    assumption: '%s marks the calls that got no answer',
+    assumption: '%s marks the calls that timed out or were refused',
   },
   falseIsAbsent: {
     text: 'did the read fail, or find nothing?',

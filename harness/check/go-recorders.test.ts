@@ -85,6 +85,18 @@ const recorders: Record<string, (all: Timed[]) => string> = {
         { type: call.timedOut ? 'info' : 'ok', client: call.client, value: output(call), ts_ns: call.end },
       ]),
     ),
+  'one column for outcomes and results': (all) =>
+    `op_type,value,req_time,res_time,result\n${all
+      .map((call) =>
+        [
+          call.op,
+          input(call),
+          call.start,
+          call.timedOut ? '' : call.end,
+          call.op === 'get' || call.timedOut ? output(call) : 'ok',
+        ].join(),
+      )
+      .join('\n')}`,
   'kind and ret': (all) =>
     lines(
       all.map(({ client, op, value, start, end, timedOut }) => ({
@@ -168,6 +180,15 @@ const casRecorders: typeof recorders = {
         ...(call.op === 'get' && { observed: call.value }),
         ...(call.op === 'cas' && { from: call.expected, to: call.value, swapped: !call.isRefused }),
         outcome: call.timedOut ? 'unknown' : 'ok',
+        ...times(call),
+      })),
+    ),
+  'an ok for the request, and another in its output': (all) =>
+    lines(
+      all.map((call) => ({
+        op: { kind: call.op, key: 'x', expect: call.expected, value: input(call) },
+        ok: !call.timedOut,
+        out: call.op === 'get' ? { value: call.value } : { ok: !call.isRefused },
         ...times(call),
       })),
     ),
@@ -268,6 +289,44 @@ describe('numbered functions', () => {
       refusal,
     );
   });
+});
+
+describe('puts that expect a version', () => {
+  type Op = [op: number, value: string, expected: number, result: string, version: number, err?: string];
+  const history = (...ops: Op[]) =>
+    JSON.stringify(
+      ops.map(([Op, Value, Version, result, version, Err = 'OK'], at) => ({
+        Input: { Op, Key: 'x', Value, Version },
+        Output: { Value: result, Version: version, Err },
+        Call: 2 * at,
+        Return: 2 * at + 1,
+      })),
+    );
+  const start: Op[] = [
+    [0, '', 0, '', 0, 'ErrNoKey'],
+    [1, 'a', 0, '', 0],
+    [0, '', 0, 'a', 1],
+    [1, 'b', 1, '', 0],
+    [0, '', 0, 'b', 2],
+  ];
+
+  it.each<[string, Op, RegExp]>([
+    ['a refused put', [1, 'c', 1, '', 0, 'ErrVersion'], /^VALID/],
+    ['a second put from one version', [1, 'c', 1, '', 0], /^INVALID/],
+    ['a stale read', [0, '', 0, 'a', 1], /^INVALID/],
+    ['a lost key', [0, '', 0, '', 0, 'ErrNoKey'], /^INVALID/],
+  ])('with %s', async (_, last, verdict) => {
+    expect(await checkText(history(...start, last))).toMatch(verdict);
+  });
+});
+
+it('asks about an unknown flag that may say whether a cas was refused', async () => {
+  const records = calls('c', { hasCas: true }).map((call) => ({
+    ...flat(call),
+    type: call.timedOut ? 'info' : 'ok',
+    ...(call.op === 'cas' && { expected: call.expected, won: !call.isRefused }),
+  }));
+  expect(await checkText(lines(records))).toMatch(/^UNKNOWN: the field won/);
 });
 
 it("passes Porcupine's events to a custom model", async () => {

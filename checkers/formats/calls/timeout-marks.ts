@@ -39,13 +39,18 @@ export const timeoutMarks: CallReader = (loaded, { reading, skipResults }) => {
 function markedCompletions(loaded: LoadedHistory, { name, values }: ExtraField): number[] {
   const { history, areSuccessesAssumed } = loaded;
   const completions = [...values].filter(([index]) => history.type(index) !== 'invoke');
-  const countOf = (flag: boolean): number => completions.filter(([, value]) => value === flag).length;
+  const [trues = 0, falses = 0] = [true, false].map(
+    (flag) => completions.filter(([, value]) => value === flag).length,
+  );
   // Most calls get an answer, whether the flag says so with true or with false.
-  const mark = !(countOf(false) > 0 && countOf(false) < countOf(true));
+  const mark = !(falses > 0 && falses < trues);
   const namesError = /(?:^|_)(?:err|error|errno|exception|failure|fault)(?:_|$)/.test(plainName(name));
   const marked = completions.filter(([index, value]) => {
     if (history.type(index) === 'fail') return value === true;
-    if (history.type(index) !== 'ok' || areSuccessesAssumed !== true) return false;
+    if (history.type(index) !== 'ok') return false;
+    // A cas may be ok, and yet have been refused.
+    if (history.f(index) === 'cas' && value === false && trues > 0) return true;
+    if (areSuccessesAssumed !== true) return false;
     if (typeof value === 'boolean') return value === mark;
     if (typeof value !== 'string') return namesError && !isUnset(value);
     return namesError ? !isAcknowledgement(value) : mayBeUnanswered(meaningOf({ code: value }));

@@ -103,6 +103,9 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
   const areWriteResultsUnused =
     all.every(({ f, result }) => !isPlainWrite(f) || result === '0') &&
     all.some((each) => queryFunctions.has(each.f) && wins(each));
+  // A column that has only the outcomes of writes may have the results of reads.
+  const written = new Set(hasResults ? rows.map(({ cells }) => resultCells(cells).value) : []);
+  for (const word of ['', ...outcomes.keys()]) written.delete(word);
   return rows.map(({ line, cells }, row) => {
     const cell = (role: Role): string => cells[roles.get(role) ?? -1] ?? '';
     const known = (role: Role): string => (isPlaceholder(cell(role)) ? '' : cell(role));
@@ -113,7 +116,8 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       const message = `f is ${f}, which is an outcome; add an f column with read, write and so on`;
       throw new FormatError(message, { line });
     }
-    const hasResultAsType = hasResults && /^[[{]/.test(cell('type'));
+    const isWrittenValue = queryFunctions.has(f) && written.has(cell('type'));
+    const hasResultAsType = hasResults && (/^[[{]/.test(cell('type')) || isWrittenValue);
     const outcome = hasResultAsType
       ? ''
       : known('type')
@@ -169,10 +173,16 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       isValueResult: isValue,
       output: isOutput ? readCell(result, resultColumn?.name ?? '', row) : undefined,
       ext: fields.length === 0 ? undefined : Object.fromEntries(fields),
-      type: isResult ? 'ok' : (type ?? (error === '' ? undefined : 'info')),
+      type: isResult ? 'ok' : (type ?? outcomeOfError(f, error)),
       isIndeterminate: outcome === '' || vagueFailures.includes(outcome),
     };
   });
+}
+
+/** For a call without an outcome. Only a read's error for an absent key is known to be definite. */
+function outcomeOfError(f: string, error: string): Type | undefined {
+  if (error === '') return undefined;
+  return queryFunctions.has(f) && meaningOf({ code: error }) === 'absent' ? 'fail' : 'info';
 }
 
 /** What programs write in place of an error if there was none. */

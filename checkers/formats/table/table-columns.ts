@@ -50,9 +50,9 @@ function splitNames(words: string): readonly string[] {
 }
 
 const starts =
-  /^(?:start|started|begin|began|begun|invoke|invoked|invocation|inv|call|called|request|sent|issued)$/;
+  /^(?:start|started|begin|began|begun|invoke|invoked|invocation|inv|call|called|request|req|sent|issued)$/;
 const ends =
-  /^(?:end|ended|finish|finished|complete|completed|completion|return|returned|ret|response|resp|respond|responded|done|stop|stopped|received)$/;
+  /^(?:end|ended|finish|finished|complete|completed|completion|return|returned|ret|response|resp|res|respond|responded|done|stop|stopped|received)$/;
 /** Names that mean a time even without a suffix such as `_at` or `_ms`. */
 const plainTimes =
   /^(?:start|started|begin|began|invoke|invoked|end|ended|finish|finished|complete|completed)$/;

@@ -1,9 +1,12 @@
 // Porcupine's operations, and most records that are modeled on them, keep a call's members in an `input` and an `output`.
 
+import { FormatError } from '../../../history/history-file-error.ts';
 import { isJsonObject, type Json, sameValue } from '../../../json.ts';
+import { bare } from '../../../json-errors.ts';
 import { isVersionName, roleOf } from '../../fields/field-roles.ts';
 import type { Fields } from '../../rules/imported-operation.ts';
 import { columnsOf, plainName } from '../../table/table-columns.ts';
+import { mapAdvice } from '../map-records.ts';
 import {
   changed,
   functionReader,
@@ -88,13 +91,24 @@ function flattened(records: Records, { name, members }: Struct, side: 'input' | 
     records.every((record) => sameValue(memberOf(record, member) ?? record.get(member), record.get(member)));
   const targets = members.flatMap((member) => {
     if (member === result) return [[member, 'output'] as const];
+    // A field that is named like a version is the one that the call returned.
+    if (side === 'input' && isVersionName(member)) return [[member, `input_${member}`] as const];
     if (!taken.has(plainName(member))) return [[member, member] as const];
-    return isRepeated(member) ? [] : [[member, `${side}_${member}`] as const];
+    return isRepeated(member) ? [] : [[member, secondName(member, side)] as const];
   });
   return records.map((record) =>
     changed(record, {
       [name]: undefined,
       ...Object.fromEntries(targets.map(([member, target]) => [target, memberOf(record, member)])),
     }),
+  );
+}
+
+/** For a member that differs from the record's own field of that name. Throws a FormatError if another name would hide its meaning. */
+function secondName(member: string, side: 'input' | 'output'): string {
+  if (roleOf(member) === 'success' && plainName(member) !== 'applied') return 'applied';
+  if (roleOf(member) === undefined && columnsOf([member]).roles.size === 0) return `${side}_${member}`;
+  throw new FormatError(
+    `a record and its ${side} differ in ${bare(member)}; record only one of the two, ${mapAdvice}`,
   );
 }

@@ -7,6 +7,7 @@ import { numberedFunctions } from './numbered-functions.ts';
 import type { RecordStep } from './record-fields.ts';
 import { unnamedResults } from './unnamed-results.ts';
 import { unusedResults } from './unused-results.ts';
+import { versionedPuts } from './versioned-puts.ts';
 
 /** Each step may rely on those before it. */
 const steps: readonly RecordStep[] = [
@@ -17,6 +18,7 @@ const steps: readonly RecordStep[] = [
   flags,
   casFields,
   unusedResults,
+  versionedPuts,
 ];
 
 export const plainRecords: RecordStep = (records, context) =>

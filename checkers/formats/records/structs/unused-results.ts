@@ -1,5 +1,6 @@
 // One struct serves all calls, so an update that returns nothing has a zero value as its result.
 
+import { isVersionName } from '../../fields/field-roles.ts';
 import type { Fields } from '../../rules/imported-operation.ts';
 import { isPlainWrite } from '../../table/table-calls.ts';
 import { resultNameOf } from '../../table/table-columns.ts';
@@ -11,12 +12,17 @@ import {
   isUnset,
   otherNames,
   type RecordStep,
+  type Records,
 } from './record-fields.ts';
 
-/** Removes the results of an update if they are zero values in all of its calls. */
+/** Removes the results and the versions of an update if they are zero values in all of its calls. */
 export const unusedResults: RecordStep = (records) => {
-  const name = resultNameOf(otherNames(records));
-  if (name === undefined) return records;
+  const others = otherNames(records);
+  const results = others.filter((name) => name === resultNameOf(others) || isVersionName(name));
+  return results.reduce(withoutUnused, records);
+};
+
+function withoutUnused(records: Records, name: string): Records {
   const functionOf = functionReader(records);
   // False is how an update says that it was refused.
   const hasResult = (record: Fields): boolean => !isUnset(record.get(name)) || record.get(name) === false;
@@ -26,4 +32,4 @@ export const unusedResults: RecordStep = (records) => {
   return records.map((record) =>
     isUnused(functionOf(record)) ? changed(record, { [name]: undefined }) : record,
   );
-};
+}
