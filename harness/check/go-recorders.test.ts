@@ -125,6 +125,8 @@ const recorders: Record<string, (all: Timed[]) => string> = {
         omitEmpty({ ...flat(call), value: input(call), saw: output(call), pending: call.timedOut }),
       ),
     ),
+  'an outcome under an unknown name': (all) =>
+    lines(all.map((call) => ({ ...flat(call), st: call.timedOut ? 'info' : 'ok' }))),
   'a flag for completed calls': (all) =>
     lines(all.map((call) => ({ completed: !call.timedOut, ...flat(call) }))),
   'a failure that may have taken effect': (all) =>
@@ -227,6 +229,7 @@ describe('a field that may mark timeouts', () => {
     (timedOut) => ({ gave_up: timedOut }),
     (timedOut) => ({ heard_back: !timedOut }),
     (timedOut) => (timedOut ? { note: 'context deadline exceeded' } : {}),
+    (timedOut) => ({ how: timedOut ? 'info' : 'acked' }),
     (timedOut) => ({ rpc_errno: timedOut ? 110 : 0 }),
   ];
 

@@ -7,6 +7,7 @@ import { bare } from '../../json-errors.ts';
 import { countOperations, type ExtraField, extraFields } from '../fields/extra-fields.ts';
 import { roleOf } from '../fields/field-roles.ts';
 import { isUnset } from '../records/structs/record-fields.ts';
+import { outcomes } from '../table/table-calls.ts';
 import { plainName } from '../table/table-columns.ts';
 import { isAcknowledgement } from './classify-result.ts';
 import type { CallReader } from './known-calls.ts';
@@ -53,6 +54,7 @@ function markedCompletions(loaded: LoadedHistory, { name, values }: ExtraField):
     if (areSuccessesAssumed !== true) return false;
     if (typeof value === 'boolean') return value === mark;
     if (typeof value !== 'string') return namesError && !isUnset(value);
+    if ((outcomes.get(value.toLowerCase()) ?? 'ok') !== 'ok') return true;
     return namesError ? !isAcknowledgement(value) : mayBeUnanswered(meaningOf({ code: value }));
   });
   const calls = countOperations(history, history.raw.columns.type.keys());

@@ -5,6 +5,7 @@ import { flags, flagsNamedLikeTimes } from './flags.ts';
 import { nestedStructs } from './nested-structs.ts';
 import { numberedFunctions } from './numbered-functions.ts';
 import type { RecordStep } from './record-fields.ts';
+import { unnamedOutcomes } from './unnamed-outcomes.ts';
 import { unnamedResults } from './unnamed-results.ts';
 import { unusedResults } from './unused-results.ts';
 import { versionedPuts } from './versioned-puts.ts';
@@ -14,6 +15,7 @@ const steps: readonly RecordStep[] = [
   nestedStructs,
   flagsNamedLikeTimes,
   numberedFunctions,
+  unnamedOutcomes,
   unnamedResults,
   flags,
   casFields,
