@@ -2,12 +2,13 @@
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pMapIterable } from 'p-map';
 import { heapLimitBytes } from '../../checkers/budget/heap-limit.ts';
 import { safeLine, singleLine, withoutLogCommands } from '../../reports/text/safe-text.ts';
 import { exitCodes, worstExitCode } from '../core/exit-codes.ts';
 import { noteViolation } from '../core/process/exit-guard.ts';
 import { scriptPath } from '../core/process/script-path.ts';
-import { jobsForAllCores, mapConcurrently } from '../core/workers/concurrently.ts';
+import { jobsForAllCores } from '../core/workers/job-count.ts';
 import { type WorkerCrash, WorkerPool } from '../core/workers/worker-pool.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import { checkFile, type FileVerdict } from './check-file.ts';
@@ -72,7 +73,7 @@ async function* checkInOrder(
   // The workers split the memory budget.
   const workerOptions = { ...options, memoryBytes: options.memoryBytes / workers };
   await using pool = new WorkerPool<CheckTask, FileVerdict>(scriptPath('bundle/check-worker.js'));
-  yield* mapConcurrently(paths, workers, async (path): Promise<[string, FileVerdict]> => {
+  const check = async (path: string): Promise<[string, FileVerdict]> => {
     // Workers have no standard input.
     if (path === standardStream) return [path, await checkFile(path, workerOptions, json)];
     const outcome = await pool.run({ path, options: workerOptions, json });
@@ -80,7 +81,9 @@ async function* checkInOrder(
       path,
       'result' in outcome ? outcome.result : { undecided: crashReason(outcome.crash), notes: [] },
     ];
-  });
+  };
+  // A slow file must not keep the other workers waiting.
+  yield* pMapIterable(paths, check, { concurrency: workers, backpressure: Infinity });
 }
 
 /** Why the check did not finish. */

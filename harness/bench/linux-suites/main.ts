@@ -6,9 +6,9 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import pMap from 'p-map';
 import { UsageError } from '../../core/errors.ts';
 import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../../core/process/script-flags.ts';
-import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import { type Comparison, compare } from './compare.ts';
 import { listedTests } from './known-differences.ts';
 import { runSuite, type Side } from './run-suite.ts';
@@ -44,10 +44,8 @@ await reportUsageErrors(async () => {
   const unknown = chosen.find((suite) => !/^(?:python|go):[\w./]+$/.test(suite));
   if (unknown !== undefined) throw new UsageError(`--suite ${unknown}: expected python:MODULE or go:PACKAGE`);
   if (process.getuid?.() !== 0) throw new UsageError('run this as root, which creates the namespaces');
-  const comparisons: Comparison[] = [];
-  const jobs = wholeFlag('jobs', values.jobs);
-  for await (const comparison of mapConcurrently(chosen, jobs, (suite) => compareSuite(suite, values.logs)))
-    comparisons.push(comparison);
+  const concurrency = wholeFlag('jobs', values.jobs);
+  const comparisons = await pMap(chosen, (suite) => compareSuite(suite, values.logs), { concurrency });
   const onLinux = comparisons.reduce((sum, each) => sum + each.passedOnLinux, 0);
   const onBoth = comparisons.reduce((sum, each) => sum + each.passedOnBoth, 0);
   const share = onLinux === 0 ? '' : ` (${((100 * onBoth) / onLinux).toFixed(1)}%)`;

@@ -6,7 +6,7 @@
 
 import { TrialRunner } from '../../campaigns/fuzz/register/trial/trial-runner.ts';
 import { reportUsageErrors } from '../../core/process/script-flags.ts';
-import { jobsForAllCores } from '../../core/workers/concurrently.ts';
+import { jobsForAllCores } from '../../core/workers/job-count.ts';
 import { mutantBoard } from './mutant-board.ts';
 
 await reportUsageErrors(async () => {

@@ -1,6 +1,7 @@
 // `npm run bench:mutants`: runs the fuzzer's trials against every mutant and against the correct cluster.
 
 import { readFile, writeFile } from 'node:fs/promises';
+import pMap from 'p-map';
 import * as v from 'valibot';
 import { mutants } from '../../../cluster/built-in/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/built-in/mutants/mutant.ts';
@@ -10,7 +11,6 @@ import { UsageError } from '../../core/errors.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { parseScriptFlags, wholeFlag } from '../../core/process/script-flags.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { forEachConcurrently } from '../../core/workers/concurrently.ts';
 
 export interface BoardTools {
   readonly say: (text: string) => void;
@@ -76,7 +76,7 @@ export async function mutantBoard(
       ? Array.from({ length: controlSeeds }, (_, i) => () => tryControl(i + 1))
       : []),
   ];
-  await forEachConcurrently(tasks, jobs, (task) => task());
+  await pMap(tasks, (task) => task(), { concurrency: jobs });
   say(`${caught} of ${wanted.length} mutants caught`);
   if (names.includes(control) && isSound) say(`correct cluster: no findings in ${controlSeeds} seeds`);
   if (record) {

@@ -5,8 +5,9 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import pMap from 'p-map';
 import { UsageError } from '../../core/errors.ts';
-import { jobsForAllCores, mapConcurrently } from '../../core/workers/concurrently.ts';
+import { jobsForAllCores } from '../../core/workers/job-count.ts';
 import { combinationAt, describeCombination } from './combinations.ts';
 import { badGrades, type Grade, goodGrades, gradeOf, hiddenEvents, passes, unknownShares } from './grade.ts';
 import { compileStore, runCombination } from './run-combination.ts';
@@ -45,8 +46,7 @@ async function measure(number: number): Promise<Grade> {
   return grade;
 }
 
-const grades: Grade[] = [];
-for await (const grade of mapConcurrently(numbers, positiveInteger('jobs'), measure)) grades.push(grade);
+const grades = await pMap(numbers, measure, { concurrency: positiveInteger('jobs') });
 const count = (...wanted: readonly Grade[]): number =>
   grades.filter((grade) => wanted.includes(grade)).length;
 print('');

@@ -1,7 +1,7 @@
 // Runs a campaign's trials until the seeds or the time are used up. Trials are reported in the order in which they were drawn, except
 // that a deferred one runs again after the opening.
 
-import { mapConcurrently } from '../../core/workers/concurrently.ts';
+import pMap from 'p-map';
 import type { Campaign } from './campaign.ts';
 import { FailedStarts } from './failed-starts.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
@@ -89,9 +89,9 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
     }
   };
   async function* runAll() {
-    yield* mapConcurrently(queue.takeAll(), plan.jobs, run);
+    yield* inDrawnOrder(queue.takeAll(), plan.jobs, run);
     // The last trials may have been deferred after the queue had run out.
-    yield* mapConcurrently(queue.takeDeferred(), plan.jobs, run);
+    yield* inDrawnOrder(queue.takeDeferred(), plan.jobs, run);
   }
   const count = (line: TrialLine, isFromCorpus: boolean): void => {
     for (const signature of newSignatures(line)) found.add(signature);
@@ -132,4 +132,27 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
 /** An interrupted trial counts if it has found a violation, or had already reached its verdict. */
 function isVoid(line: TrialLine): boolean {
   return violationsOf(line).length === 0 && missingVerdict(line) !== undefined;
+}
+
+/**
+ * The results of trials that run concurrently. `pMapIterable` would take trials ahead of time, but only when a job is free can the queue
+ * tell whether the next one may still start.
+ */
+async function* inDrawnOrder<Result>(
+  trials: Iterable<Scheduled>,
+  concurrency: number,
+  run: (scheduled: Scheduled) => Promise<Result>,
+): AsyncGenerator<Result> {
+  const results = new ReadableStream<Promise<Result>>({
+    async start(started) {
+      const start = async (scheduled: Scheduled): Promise<void> => {
+        const result = run(scheduled);
+        started.enqueue(result);
+        await result;
+      };
+      await pMap(trials, start, { concurrency });
+      started.close();
+    },
+  });
+  for await (const result of results) yield await result;
 }

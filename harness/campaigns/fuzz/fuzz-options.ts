@@ -3,7 +3,7 @@
 
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
-import { MAX_JOBS } from '../../core/workers/concurrently.ts';
+import { MAX_JOBS } from '../../core/workers/job-count.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
 import { flagsToArgv } from '../../plan/flags/flag-values.ts';
 import {

@@ -5,7 +5,7 @@ import { mutantNamed, mutants } from '../../../cluster/built-in/mutants/catalogu
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { entryNamed, unknownName } from '../../core/unknown-name.ts';
-import { jobsForAllCores } from '../../core/workers/concurrently.ts';
+import { jobsForAllCores } from '../../core/workers/job-count.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { parseShard, type Shard } from '../runner/shard.ts';
 import { defaultCorpus, type FuzzOptions, validateFuzzOptions } from './fuzz-options.ts';

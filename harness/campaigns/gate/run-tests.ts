@@ -1,7 +1,7 @@
 // Runs a gate's tests concurrently, within a time budget. Only bad luck is retried.
 
+import pMap from 'p-map';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { forEachConcurrently } from '../../core/workers/concurrently.ts';
 import { type Attempt, wasBadLuck } from '../runner/attempt.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
 
@@ -76,7 +76,7 @@ export async function runTests(
   };
   for (let first = next(); first !== undefined; first = next()) {
     const jobs = schedule.jobsIn(first.environment);
-    await forEachConcurrently(batch(jobs), jobs, runWithRetries);
+    await pMap(batch(jobs), runWithRetries, { concurrency: jobs });
   }
   return ended;
 }

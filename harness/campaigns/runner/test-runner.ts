@@ -9,7 +9,7 @@ import { traitsOf } from '../../core/environment-traits.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { earlyExitIn } from '../../core/process/exit-guard.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { jobsForAllCores } from '../../core/workers/concurrently.ts';
+import { jobsForAllCores } from '../../core/workers/job-count.ts';
 import { type TaskOutcome, WorkerPool } from '../../core/workers/worker-pool.ts';
 import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { type Attempt, attemptOf, failedAttempt } from './attempt.ts';

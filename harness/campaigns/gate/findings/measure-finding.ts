@@ -1,6 +1,6 @@
 // Measures how often a finding reproduces, by running its tries as a gate would.
 
-import { forEachConcurrently } from '../../../core/workers/concurrently.ts';
+import pMap from 'p-map';
 import type { Attempt } from '../../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../../runner/test-runner.ts';
 import type { TestCase } from '../gate.ts';
@@ -33,13 +33,14 @@ export async function measureFinding(
     }
   }
   await using runner = new TestRunner();
-  await forEachConcurrently(remaining(), defaultJobs(tests[0]?.environment ?? ''), async (test) => {
+  const measure = async (test: TestCase): Promise<void> => {
     const attempt = await runner.run(test, directory, signal);
     if (signal.aborted) return;
     counts.runs++;
     if (isFailure(attempt)) counts.failures++;
     if (attempt.conclusion === 'harness-failure') problems.push(attempt.sentence);
     onRun(counts, attempt);
-  });
+  };
+  await pMap(remaining(), measure, { concurrency: defaultJobs(tests[0]?.environment ?? '') });
   return { ...counts, ...(isBroken() && { problem: problems[0] ?? '' }) };
 }

@@ -1,5 +1,6 @@
 // Runs recorded faults several times, because a rerun in real time or with another seed may miss the violation by chance.
 
+import pMap from 'p-map';
 import { makeLiveChecker } from '../../../../checkers/online/make-live-checker.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { PlanSummary } from '../../../facts/plan-summary.ts';
@@ -67,22 +68,20 @@ export async function retry(variant: Variant, rounds: Rounds, options: RetryOpti
   const runOptions = { isKept: true, cancel: suffices.signal };
   const misses: Rerun[] = [];
   let failure: FailingVariant | undefined;
-  let [started, times] = [0, 0];
-  const work = async (): Promise<void> => {
-    while (started < tries) {
-      const seed = rounds.seed ?? seedOfRound(plan, started, true);
-      started++;
-      const rerun = await rerunner.run({ ...config, seed }, runOptions);
-      if (rerun.outcome === 'canceled') return;
-      if (rerun.outcome === 'violation' && hasViolation(rerun.run)) {
-        const { directory, run } = rerun;
-        failure ??= { ...variant, directory, run, size: sizeOf(run.history) };
-        times++;
-      } else misses.push(rerun);
-      if (times >= enough || misses.length > maxMisses) suffices.abort();
-    }
+  let times = 0;
+  const runRound = async (round: number): Promise<void> => {
+    const seed = rounds.seed ?? seedOfRound(plan, round, true);
+    const rerun = await rerunner.run({ ...config, seed }, runOptions);
+    if (rerun.outcome === 'canceled') return;
+    if (rerun.outcome === 'violation' && hasViolation(rerun.run)) {
+      const { directory, run } = rerun;
+      failure ??= { ...variant, directory, run, size: sizeOf(run.history) };
+      times++;
+    } else misses.push(rerun);
+    if (times >= enough || misses.length > maxMisses) suffices.abort();
   };
-  await Promise.all(Array.from({ length: countJobs(plan.environment) }, work));
+  const roundNumbers = Array.from({ length: tries }, (_, round) => round);
+  await pMap(roundNumbers, runRound, { concurrency: countJobs(plan.environment) });
   return { failure, runs: times + misses.length, times, misses };
 }
 
