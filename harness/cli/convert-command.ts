@@ -1,7 +1,7 @@
 // `faultline convert`: writes a history in another format, completely or not at all.
 
 import { once } from 'node:events';
-import { link, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { realpath, stat } from 'node:fs/promises';
 import { readFileForConversion, readForConversion } from '../../checkers/formats/read-history-file.ts';
 import { type WrittenFormat, writtenFormats } from '../../checkers/formats/registry.ts';
 import { withoutVersions } from '../../checkers/formats/rules/remove-versions.ts';
@@ -11,6 +11,7 @@ import { ignoredText } from '../../checkers/ignored.ts';
 import { requestedMapper } from '../check/requested-mapper.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../core/exit-codes.ts';
+import { writeAtomically } from '../core/write-atomically.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { ConvertArguments } from './arguments/check-arguments.ts';
@@ -36,7 +37,7 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
   const loaded = to === 'jsonl' ? withVersionsResolved(asFound, args) : asFound;
   for (const note of notesOn(inputName(from), loaded, to)) waiting.print(note);
   const chunks = inChunks(writeHistory(loaded.history, to));
-  if (out !== standardStream) await writeWhole(out, chunks, force);
+  if (out !== standardStream) await writeOutput(out, chunks, force);
   else for (const chunk of chunks) if (!process.stdout.write(chunk)) await once(process.stdout, 'drain');
   return exitCodes.valid;
 }
@@ -87,22 +88,18 @@ function* inChunks(parts: Iterable<string>): Generator<string> {
   yield chunk;
 }
 
-/** Written to a temporary file first, so that the file is complete or absent. */
-async function writeWhole(path: string, chunks: Iterable<string>, force: boolean): Promise<void> {
-  const part = `${path}.${process.pid}.part`;
+/** Throws UsageError. */
+async function writeOutput(path: string, chunks: Iterable<string>, force: boolean): Promise<void> {
+  // Replace the file, not a link to it.
+  const target = await realpath(path).catch(() => path);
   try {
-    await writeFile(part, chunks, { flag: 'wx' });
-    // Replace the file, not a link to it.
-    if (force) await rename(part, await realpath(path).catch(() => path));
-    else await link(part, path);
+    writeAtomically(target, chunks, { overwrite: force });
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') throw taken(path);
     if (code === 'ENOENT') throw new UsageError(`${path}: cannot be written: its directory does not exist`);
     if (code !== undefined) throw new UsageError(`${path}: cannot be written: ${message}`);
     throw error;
-  } finally {
-    await rm(part, { force: true });
   }
 }
 

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import type { System } from '../core/system.ts';
-import { replaceJson } from './series-directory.ts';
+import { writeJsonAtomically } from '../core/write-atomically.ts';
 
 export const composeRecordFile = 'compose.json';
 
 export function saveComposeRecord(directory: string, compose: System['compose']): void {
-  if (compose?.record !== undefined) replaceJson(join(directory, composeRecordFile), compose.record);
+  if (compose?.record !== undefined) writeJsonAtomically(join(directory, composeRecordFile), compose.record);
 }

@@ -2,9 +2,9 @@ import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { writeAtomically } from '../core/write-atomically.ts';
 import { fileInDirectory } from './file-in-directory.ts';
 import { openRunDirectory } from './run-directory.ts';
-import { replaceFile } from './series-directory.ts';
 
 let place: string;
 let directory: string;
@@ -38,10 +38,10 @@ it('links and names that lead out of the directory are refused', async () => {
 });
 
 it('reports are not written through links', async () => {
-  for (const name of ['a.html', 'a.html.new', 'b.html', 'b.html.new'])
+  for (const name of ['a.html', 'b.html'].flatMap((file) => [file, `${file}.${process.pid}.new`]))
     await symlink(secret, join(directory, name));
   await openRunDirectory(directory).write('a.html', 'a report');
-  replaceFile(join(directory, 'b.html'), 'a report');
+  writeAtomically(join(directory, 'b.html'), 'a report');
   expect(await readFile(secret, 'utf8')).toBe('not yours');
   expect(await readFile(join(directory, 'a.html'), 'utf8')).toBe('a report');
   expect(await readFile(join(directory, 'b.html'), 'utf8')).toBe('a report');

@@ -2,14 +2,15 @@
 // last flush is kept.
 
 import { appendFileSync, closeSync, mkdirSync, openSync, statSync, writeSync } from 'node:fs';
-import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
 import { formatOp } from '../../checkers/history/json-lines/operation-json.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { EnvironmentError } from '../core/errors.ts';
 import { writeErrorText } from '../core/full-disk.ts';
 import { maskTexts } from '../core/secrets/known-secrets.ts';
-import { link, replaceJson, stampOf } from './series-directory.ts';
+import { writeAtomically, writeJsonAtomically } from '../core/write-atomically.ts';
+import { link, stampOf } from './series-directory.ts';
 
 const FLUSH_MS = 250;
 
@@ -100,7 +101,7 @@ export class RunDirectory implements RunKeeper {
 
   /** Writes run.json by renaming, so that the file is complete even if the controller is killed. */
   writeRun(run: object): void {
-    replaceJson(join(this.path, 'run.json'), run);
+    writeJsonAtomically(join(this.path, 'run.json'), run);
   }
 
   write(path: string, content: ReportContent): Promise<void> {
@@ -151,17 +152,7 @@ export function openRunDirectory(path: string): ReportDirectory {
       if (!target.startsWith(directory + sep))
         throw new Error(`a report tried to write outside its run directory: ${file}`);
       await mkdir(dirname(target), { recursive: true });
-      // Renamed when complete, so that an incomplete page does not replace another.
-      try {
-        // Remove any symlink with this name, which would redirect the write.
-        await rm(`${target}.new`, { force: true });
-        await writeFile(`${target}.new`, content, { flag: 'wx' });
-        await rename(`${target}.new`, target);
-      } catch (error) {
-        // On a full disk the incomplete file would take space from the others.
-        await rm(`${target}.new`, { force: true }).catch(() => {});
-        throw error;
-      }
+      writeAtomically(target, content);
     },
   };
 }

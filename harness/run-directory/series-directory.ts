@@ -1,6 +1,6 @@
 // The directory for a series of related runs: `<out>/<kind>/<timestamp>/`, with a file that describes them.
 
-import { renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { rmSync, symlinkSync } from 'node:fs';
 import { mkdir, realpath } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { UsageError } from '../core/errors.ts';
@@ -24,21 +24,6 @@ export async function latestSeries(out: string, kind: string): Promise<string> {
   if (path === undefined)
     throw new UsageError(`--resume: no ${kind} found in ${out}; use --out to name another directory`);
   return join(out, kind, basename(path));
-}
-
-/**
- * Writes atomically by renaming, so that a killed process leaves a complete file. Synchronous, because runs can finish
- * concurrently.
- */
-export function replaceJson(path: string, data: object): void {
-  replaceFile(path, `${JSON.stringify(data, null, 2)}\n`);
-}
-
-/** If `path` is a symlink, replaces the link rather than its target. */
-export function replaceFile(path: string, content: string): void {
-  rmSync(`${path}.new`, { force: true });
-  writeFileSync(`${path}.new`, content, { flag: 'wx' });
-  renameSync(`${path}.new`, path);
 }
 
 /** The name of a directory, which sorts by time. */

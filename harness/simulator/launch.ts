@@ -7,8 +7,8 @@ import { EnvironmentError } from '../core/errors.ts';
 import type { UnpackedImage } from '../core/images/image-config.ts';
 import type { NodeContainer } from '../core/images/node-container.ts';
 import { childCommandPath, scriptPath } from '../core/process/script-path.ts';
+import { writeJsonAtomically } from '../core/write-atomically.ts';
 import { findBegunRun } from '../run-directory/read-run.ts';
-import { replaceJson } from '../run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
 import { controllerPreloads } from './controller-preloads.ts';
 import { imageView } from './images/image-view.ts';
@@ -195,7 +195,7 @@ function completeFacts(
     path: path.replaceAll(root, rootNumbered(0)),
     binaries: (measured.binaries ?? []).map(realPath),
   };
-  replaceJson(join(runDirectory, factsFile), facts);
+  writeJsonAtomically(join(runDirectory, factsFile), facts);
   return { facts, openedFiles: openedFiles.map(realPath).filter((file) => !file.startsWith(`${root}/`)) };
 }
 

@@ -5,8 +5,8 @@ import { lstat, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { copyDirectory } from '../../core/copy-directory.ts';
 import { UsageError } from '../../core/errors.ts';
+import { writeJsonAtomically } from '../../core/write-atomically.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
-import { replaceJson } from '../../run-directory/series-directory.ts';
 import { migrateCampaign } from '../../stored/campaign.ts';
 import { readCauses } from '../runner/found-causes.ts';
 import { writeDocument } from '../runner/write-document.ts';
@@ -26,7 +26,7 @@ export function isCampaignDirectory(path: string): boolean {
 
 /** Writes campaign.json and the reports. Synchronous, so that it also works after a second Ctrl-C. */
 export function writeCampaign(directory: string, campaign: Campaign, details?: RunDetails): void {
-  replaceJson(join(directory, campaignFile), campaign);
+  writeJsonAtomically(join(directory, campaignFile), campaign);
   writeDocument(campaignDocument(campaign, directory, details));
 }
 

@@ -1,13 +1,14 @@
 // Trials with a finding, saved as small files. A campaign replays them before it tries new seeds.
 
 import { existsSync, statSync } from 'node:fs';
-import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
 import type { Json } from '../../../checkers/json.ts';
 import { eventFaultNames } from '../../../cluster/built-in/simulator/faults/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { version } from '../../core/version.ts';
+import { writeJsonAtomically } from '../../core/write-atomically.ts';
 import { isRunDirectory } from '../../run-directory/is-run-directory.ts';
 import { migrateTrial } from '../../stored/trial.ts';
 import type { Finding } from './register/trial/run-trial.ts';
@@ -129,9 +130,8 @@ export function trialFileOf(path: string): string | undefined {
 export async function writeTrial(path: string, kept: object): Promise<void> {
   try {
     await mkdir(dirname(path), { recursive: true });
-    // By renaming, because shards on other machines may read the same directory.
-    await writeFile(`${path}.new`, `${JSON.stringify(kept, undefined, 2)}\n`);
-    await rename(`${path}.new`, path);
+    // Shards on other machines may read the same directory.
+    writeJsonAtomically(path, kept);
   } catch (error) {
     throw new UsageError(`${path}: cannot be written (${(error as Error).message})`);
   }

@@ -5,9 +5,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';
+import { writeJsonAtomically } from '../../core/write-atomically.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
 import { locatedJson } from '../../run-directory/result-location.ts';
-import { replaceJson } from '../../run-directory/series-directory.ts';
 import { migrateGate } from '../../stored/gate.ts';
 import { campaignShape } from '../fuzz/campaign.ts';
 import { campaignKind, runsOfFindings } from '../fuzz/campaign-directory.ts';
@@ -83,7 +83,7 @@ export async function readGateDetails(gate: Gate, directory: string): Promise<Ru
 }
 
 export function writeGate(directory: string, gate: Gate): void {
-  replaceJson(join(directory, gateFile), gate);
+  writeJsonAtomically(join(directory, gateFile), gate);
 }
 
 /** What `--json` prints. */

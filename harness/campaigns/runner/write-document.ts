@@ -5,17 +5,17 @@ import type { Document } from '../../../reports/document/document.ts';
 import { markdownText } from '../../../reports/document/markdown.ts';
 import { pageText } from '../../../reports/document/page.ts';
 import { junitText } from '../../../reports/document/plain-text.ts';
-import { replaceFile } from '../../run-directory/series-directory.ts';
+import { writeAtomically } from '../../core/write-atomically.ts';
 
 const renderers = { 'report.html': pageText, 'junit.xml': junitText, 'summary.md': markdownText };
 
 /** Synchronous, so that it also works after a second Ctrl-C. */
 export function writeDocument(document: Document): void {
   for (const [file, render] of Object.entries(renderers))
-    replaceFile(join(document.directory, file), render(document));
+    writeAtomically(join(document.directory, file), render(document));
 }
 
 /** Leaves the files that a CI server may already have read as they are. */
 export function writePage(document: Document): void {
-  replaceFile(join(document.directory, 'report.html'), pageText(document));
+  writeAtomically(join(document.directory, 'report.html'), pageText(document));
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
-import { replaceFile, replaceJson } from '../../run-directory/series-directory.ts';
+import { writeAtomically, writeJsonAtomically } from '../../core/write-atomically.ts';
 import { migrateScorecard } from '../../stored/scorecard.ts';
 import { orderExperiments } from './experiment-order.ts';
 import { guarantees } from './guarantees/registry.ts';
@@ -75,8 +75,8 @@ function rowOf(
 }
 
 function writeScorecard(directory: string, scorecard: Scorecard): void {
-  replaceJson(join(directory, file), scorecard);
-  replaceFile(join(directory, 'report.html'), scorecardPage(scorecard));
+  writeJsonAtomically(join(directory, file), scorecard);
+  writeAtomically(join(directory, 'report.html'), scorecardPage(scorecard));
 }
 
 /** Throws UsageError if the directory has no scorecard. */

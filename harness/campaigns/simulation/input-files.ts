@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { isAbsolute, join, relative, resolve } from 'node:path';
-import { replaceJson } from '../../run-directory/series-directory.ts';
+import { writeJsonAtomically } from '../../core/write-atomically.ts';
 import type { SimulationFacts } from '../../simulator/simulation-facts.ts';
 import { hashOf, regularFileStats } from './file-hash.ts';
 
@@ -47,7 +47,7 @@ export async function recordInputs(
   for (const file of [...named, ...commandWords.flatMap(fileOf)]) hashes.set(file, await hashOf(file));
   for (const [name, value] of Object.entries(variables))
     hashes.set(variablePrefix + name, createHash('sha256').update(value).digest('hex').slice(0, 2));
-  replaceJson(join(directory, fileName), Object.fromEntries(hashes));
+  writeJsonAtomically(join(directory, fileName), Object.fromEntries(hashes));
 }
 
 /** A run directory, and where its run was started. */

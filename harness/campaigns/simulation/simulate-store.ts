@@ -9,6 +9,7 @@ import { EnvironmentError } from '../../core/errors.ts';
 import { exitCodeOf, exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { rememberStart } from '../../core/started-here.ts';
+import { writeJsonAtomically } from '../../core/write-atomically.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
@@ -26,7 +27,6 @@ import { maskLogs } from '../../run-directory/mask-logs.ts';
 import { provenance } from '../../run-directory/provenance.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { makeRunDirectory } from '../../run-directory/run-directory.ts';
-import { replaceJson } from '../../run-directory/series-directory.ts';
 import { withAdapterOutput } from '../../simulator/adapter-output.ts';
 import { isolationAdvice } from '../../simulator/isolation-advice.ts';
 import {
@@ -259,5 +259,5 @@ type SavedMembers = Pick<TestRun, 'versions' | 'notes'> & Partial<Pick<TestRun, 
 export function changeRun(directory: string, members: (run: SavedMembers) => object): void {
   const file = join(directory, 'run.json');
   const run = JSON.parse(readFileSync(file, 'utf8')) as SavedMembers;
-  replaceJson(file, { ...run, ...members(run) });
+  writeJsonAtomically(file, { ...run, ...members(run) });
 }

@@ -5,7 +5,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
-import { replaceJson } from '../../run-directory/series-directory.ts';
+import { writeJsonAtomically } from '../../core/write-atomically.ts';
 
 interface RunningCluster {
   readonly owner: ProcessIdentity;
@@ -15,7 +15,7 @@ interface RunningCluster {
 const fileName = 'cluster.json';
 
 export function writeCluster(directory: string, cluster: RunningCluster): void {
-  replaceJson(join(directory, fileName), cluster);
+  writeJsonAtomically(join(directory, fileName), cluster);
 }
 
 /** Undefined if none runs there. */

@@ -392,7 +392,7 @@ describe('convert', () => {
     const again = await place.start('convert', 'from.jsonl', '-', '--to', 'jsonl');
     expect(back.stdout).toBe(again.stdout);
     expect([back.exitCode, back.stdout.split('\n')[0]]).toEqual([0, expect.stringMatching(/^\{.*\}$/u)]);
-    expect((await readdir(place.path)).filter((name) => name.endsWith('.part'))).toEqual([]);
+    expect((await readdir(place.path)).filter((name) => name.endsWith('.new'))).toEqual([]);
     expect((await place.start('check', 'to.edn', '--model', 'register')).exitCode).toBe(exitCodes.violation);
   });
 });

@@ -1,10 +1,11 @@
 // Lets several `init` commands run at once in one directory, beside commands that read their files.
 
 import { lstatSync } from 'node:fs';
-import { mkdir, rename, rmdir, writeFile } from 'node:fs/promises';
+import { mkdir, rmdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../../core/errors.ts';
+import { writeAtomically } from '../../core/write-atomically.ts';
 
 export const lockPath = '.faultline-init.lock';
 
@@ -32,7 +33,5 @@ export async function lockProject(timeoutMs = 10_000): Promise<AsyncDisposable> 
 export async function writeProjectFile(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
   if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) return writeFile(path, text);
-  const temporary = `${path}.${process.pid}.tmp`;
-  await writeFile(temporary, text);
-  await rename(temporary, path);
+  writeAtomically(path, text);
 }
