@@ -12,6 +12,7 @@ import type { History } from './history/history.ts';
 import type { Ignored } from './ignored.ts';
 import type { ItemEvidence } from './item-evidence.ts';
 import type { Json } from './json.ts';
+import { durationText } from './time-text.ts';
 
 /** In order of severity. A result is as severe as its worst part. */
 export type Validity = 'valid' | 'unknown' | 'invalid';
@@ -263,7 +264,8 @@ export function budget(limits: {
     timeLeftMs: () => Math.max(0, deadline - performance.now()),
     wasHeapFull: () => heapWasFull,
     allowance(cause) {
-      if (cause === 'time') return timeMs === undefined ? undefined : `${inSeconds(timeMs)} s allowed`;
+      if (cause === 'time')
+        return timeMs === undefined ? undefined : `${durationText(Math.max(0, timeMs) * 1e6)} allowed`;
       if (cause !== 'memory') return undefined;
       if (heapWasFull) return `${inMegabytes(heapLimitBytes())} MB of heap allowed by Node.js`;
       return memoryBytes === undefined ? undefined : `${inMegabytes(memoryBytes)} MB allowed`;
@@ -300,10 +302,6 @@ export function withMoreTime(ms: number, budget: Budget): Budget {
       return cause === 'time' && performance.now() <= deadline ? undefined : cause;
     },
   };
-}
-
-function inSeconds(ms: number): string {
-  return (ms / 1000).toLocaleString('en-US', { maximumFractionDigits: 3 });
 }
 
 function inMegabytes(bytes: number): string {

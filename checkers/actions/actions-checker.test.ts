@@ -48,11 +48,7 @@ it.each([
     'the property "safe" failed at 1.0 s: expected 1, got 2 (a.mjs:3)',
   ],
   ['act+ act-', 'invalid', 'the action "act" failed at 1.0 s'],
-  [
-    'act+ final live- safe+ live- final-timeout',
-    'invalid',
-    '"live" still failed 3.0 s after the last action',
-  ],
+  ['act+ final live- safe+ live- final-timeout', 'invalid', '"live" still failed 3 s after the last action'],
   ['act+ final live@n2- live+ safe+ live@n2- final-timeout', 'invalid', '"live" on n2 still failed'],
   ['act+ final live@n2? live+ safe+ live@n2?', 'valid', '2 properties held'],
   ['act+ final live@n2- live+ safe+ live@n2+', 'valid', '2 properties held'],

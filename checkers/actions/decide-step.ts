@@ -9,6 +9,7 @@ import type { Op } from '../history/operation.ts';
 import { list } from '../linearizability/explain/describe-operation.ts';
 import { plural } from '../plural.ts';
 import { pushTo } from '../push-to.ts';
+import { durationText, momentText } from '../time-text.ts';
 import {
   type Failure,
   failureText,
@@ -155,7 +156,7 @@ function decideEventually(step: Step, calls: readonly Op[], final: FinalPhase): 
 
 function decideOnNode(step: Step, calls: readonly Op[], final: FinalPhase, where: string): Decision {
   const goal = goalOf(step);
-  const when = ({ time }: Op): string => `${secondsText(time - final.time)} after the last action`;
+  const when = ({ time }: Op): string => `${durationText(time - final.time)} after the last action`;
   const passed = calls.find(hasPassed);
   if (passed !== undefined) return { item: met(goal, `held ${when(passed)}`, { count: 1, unit: 'checks' }) };
   if (!final.hasTimedOut)
@@ -180,7 +181,7 @@ function incomplete(step: Step, what: string, calls: readonly Op[]): Decision {
 }
 
 export function failureSentence(step: Step, call: Op): string {
-  return `${stepText(step)} failed at ${secondsText(call.time)}: ${reasonOf(call)}`;
+  return `${stepText(step)} failed at ${momentText(call.time, 1)}: ${reasonOf(call)}`;
 }
 
 function reasonOf(call: Op): string {
@@ -192,8 +193,4 @@ export function lastErrorOf(calls: readonly Op[]): string | undefined {
   const errors = calls.flatMap(({ error }) => error ?? []);
   const last = errors.findLast(({ code }) => code !== 'no-client') ?? errors.at(-1);
   return last?.message ?? last?.code;
-}
-
-function secondsText(nanos: number): string {
-  return `${(nanos / 1e9).toFixed(1)} s`;
 }

@@ -1,6 +1,7 @@
 // Each node's faults over the run, derived from the nemesis's evidence with the widest possible time spans.
 
 import type { History } from '../history/history.ts';
+import { durationText } from '../time-text.ts';
 import { cutOffNodes, hears, lostPeers } from './connectivity.ts';
 import type { Evidence, NodeEvidence } from './fault-record.ts';
 import { type FaultBandLike, type FaultCall, faultCalls, whyWithoutEffect } from './fault-spans.ts';
@@ -166,14 +167,10 @@ export function skewOf({
     const [direction, sign] = byMs < 0 ? ['back', '−'] : ['ahead', '+'];
     return {
       text: `${direction} by ${Math.abs(byMs) / 1000} s`,
-      short: sign + roundedSeconds(Math.abs(byMs)),
+      short: sign + durationText(Math.abs(byMs) * 1e6),
     };
   }
   if (rate !== undefined) return { text: `at ${rate} times normal speed`, short: `×${rate}` };
   if (deltaMs === undefined) return undefined;
-  return { text: `back and forth by ${deltaMs / 1000} s`, short: `±${roundedSeconds(deltaMs)}` };
-}
-
-function roundedSeconds(ms: number): string {
-  return `${Number((ms / 1000).toPrecision(3))} s`;
+  return { text: `back and forth by ${deltaMs / 1000} s`, short: `±${durationText(deltaMs * 1e6)}` };
 }

@@ -3,6 +3,7 @@
 import type { CheckResult } from '../checker.ts';
 import type { History } from '../history/history.ts';
 import { plural } from '../plural.ts';
+import { durationText, momentText } from '../time-text.ts';
 import { awaitLeaderCall } from './liveness.ts';
 
 interface NodeCalls {
@@ -52,7 +53,7 @@ export function unrecoveredNodesResult(history: History): CheckResult | undefine
   const caveat = stuck
     .map(
       ({ node, answeredAt, unanswered }) =>
-        `${node} never served again after ${seconds(answeredAt)}: none of its ${plural(unanswered, 'call')} succeeded in the ${seconds(end - healedAt)} after all faults were healed`,
+        `${node} never served again after ${momentText(answeredAt, 1)}: none of its ${plural(unanswered, 'call')} succeeded in the ${durationText(end - healedAt)} after all faults were healed`,
     )
     .join('; ');
   return {
@@ -61,8 +62,4 @@ export function unrecoveredNodesResult(history: History): CheckResult | undefine
     caveat,
     details: { unrecovered: stuck.map(({ node }) => node) },
   };
-}
-
-function seconds(nanos: number): string {
-  return `${(nanos / 1e9).toFixed(1)} s`;
 }

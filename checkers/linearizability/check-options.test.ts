@@ -68,7 +68,7 @@ describe('the orders callback', () => {
 describe('the summary after the budget ran out', () => {
   it('names the limit', async () => {
     const noTime = await check(hard, casRegister(), budget({ timeMs: -1 }));
-    expect(noTime.summary).toMatch(/^key k ran out of time \(-?0\.001 s allowed\)$/u);
+    expect(noTime.summary).toBe('key k ran out of time (0 s allowed)');
     const noMemory = await check(hard, casRegister(), budget({ memoryBytes: 2 ** 10 }));
     expect(noMemory.summary).toBe('key k ran out of memory (0.001 MB allowed)');
     const { perKey } = noMemory.details as { perKey: { cause: string; bytes: number }[] };

@@ -5,6 +5,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
+import { durationText } from '../../checkers/time-text.ts';
 import { safeLine } from '../../reports/text/safe-text.ts';
 import { readTrial, type SavedTrial, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
 import { runTrial } from '../campaigns/fuzz/register/trial/run-trial.ts';
@@ -25,6 +26,7 @@ import { causeFile } from '../campaigns/why/save-cause.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
+import { nanosPerSecond } from '../core/time/clock.ts';
 import { without, withoutSchedule } from '../plan/config/saved-config.ts';
 import { testOfRun } from '../plan/config/test-of-run.ts';
 import {
@@ -34,7 +36,6 @@ import {
   parseFinding,
 } from '../plan/faults/saved-finding.ts';
 import { toCommand } from '../plan/flags/config-command.ts';
-import { formatDurationMs } from '../plan/flags/duration.ts';
 import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
@@ -155,7 +156,7 @@ async function saveMeasured(
   msPerRun: number,
 ): Promise<void> {
   await writeFile(path, findingText(finding));
-  const cost = formatDurationMs(1_000 * Math.ceil((finding.tries * msPerRun) / 1_000));
+  const cost = durationText(Math.ceil((finding.tries * msPerRun) / 1_000) * nanosPerSecond);
   const text = `"faultline gate" runs it first; ${passChanceText(finding.reproduced, finding.tries)}. Once it is fixed, these runs take about ${cost}; a smaller "tries" in the file shortens that.`;
   printProse(text);
   if (!existsSync(join(run, causeFile)))

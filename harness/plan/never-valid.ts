@@ -2,11 +2,12 @@
 
 import { coverageGoals } from '../../checkers/coverage/coverage.ts';
 import { callBegunBy } from '../../checkers/faults/fault-spans.ts';
+import { durationText } from '../../checkers/time-text.ts';
 import type { TestPlan } from '../controller/state/test-plan.ts';
+import { nanosPerMs } from '../core/time/clock.ts';
 import { adds } from '../facts/additions.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { faultCallsUntil } from './faults/variations.ts';
-import { formatDurationMs } from './flags/duration.ts';
 
 export function neverValidWarning(subject: 'test' | 'gate' | 'campaign', reason: string): string {
   return `WARNING: this ${subject} can never be valid: ${reason}`;
@@ -32,7 +33,7 @@ export function whyNeverValid(plan: TestPlan, config: TestConfig): readonly stri
 export function lateFaultWarnings(plan: TestPlan, config: TestConfig): readonly string[] {
   const lengthMs = timeForRandomFaultsMs(plan, config);
   if (plan.shortestWaitMs !== undefined || plan.nemesisIntervalMs <= 2 * lengthMs) return [];
-  const [length, interval] = [lengthMs, plan.nemesisIntervalMs].map((ms) => formatDurationMs(Math.round(ms)));
+  const [length, interval] = [lengthMs, plan.nemesisIntervalMs].map((ms) => durationText(ms * nanosPerMs));
   return [
     `WARNING: most seeds will be unknown: the time limit leaves ${length} for faults, but the first may take ${interval}; raise --time-limit, or lower --nemesis-interval`,
   ];

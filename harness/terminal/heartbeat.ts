@@ -1,6 +1,7 @@
 // Keeps a log from looking hung. A terminal has its live line instead.
 
-import { formatDurationMs } from '../plan/flags/duration.ts';
+import { durationText } from '../../checkers/time-text.ts';
+import { nanosPerSecond } from '../core/time/clock.ts';
 
 const silenceMs = 10_000;
 
@@ -9,10 +10,11 @@ export interface Heartbeat extends Disposable {
   readonly postpone: () => void;
 }
 
-/** Calls `say` after each silence, with the time since the start, such as `30s`. */
+/** Calls `say` after each silence, with the time since the start, such as `30 s`. */
 export function heartbeat(say: (elapsed: string) => void): Heartbeat {
   const begunMs = performance.now();
-  const beat = (): void => say(formatDurationMs(Math.round((performance.now() - begunMs) / 1_000) * 1_000));
+  const beat = (): void =>
+    say(durationText(Math.round((performance.now() - begunMs) / 1_000) * nanosPerSecond));
   let timer: NodeJS.Timeout | undefined = setInterval(beat, silenceMs).unref();
   return {
     postpone: () => void timer?.refresh(),

@@ -186,9 +186,9 @@ it('logs what each long silence waits for', () => {
   display.end();
   vi.advanceTimersByTime(10_000);
   expect(lines.slice(1)).toEqual([
-    'starting nodes … 10s\n',
-    'starting nodes … 20s\n',
-    'waiting for followers to catch up … 30s\n',
-    'repeating the run without faults … 40s\n',
+    'starting nodes … 10 s\n',
+    'starting nodes … 20 s\n',
+    'waiting for followers to catch up … 30 s\n',
+    'repeating the run without faults … 40 s\n',
   ]);
 });

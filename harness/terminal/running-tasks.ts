@@ -1,6 +1,7 @@
 // The trials or tests that a command waits for, as the end of its progress line.
 
-import { formatDurationMs } from '../plan/flags/duration.ts';
+import { durationText } from '../../checkers/time-text.ts';
+import { nanosPerSecond } from '../core/time/clock.ts';
 import type { Activity } from './activity-file.ts';
 
 /** Shorter tasks would make the line flicker. */
@@ -26,12 +27,12 @@ export class RunningTasks {
     };
   }
 
-  /** Appends the oldest tasks, as in `3 trials; seed 4, 12s: final reads`. */
+  /** Appends the oldest tasks, as in `3 trials; seed 4, 12 s: final reads`. */
   after(totals: string): string {
     const clauses = [...this.#tasks].slice(0, maxNamed).flatMap(({ name, begunMs, activity }) => {
       const runningMs = performance.now() - begunMs;
       if (runningMs < minNamedMs) return [];
-      return `${name}, ${formatDurationMs(Math.round(runningMs / 1_000) * 1_000)}: ${activity() ?? 'running'}`;
+      return `${name}, ${durationText(Math.round(runningMs / 1_000) * nanosPerSecond)}: ${activity() ?? 'running'}`;
     });
     return [totals, ...clauses].join('; ');
   }

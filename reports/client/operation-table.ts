@@ -1,9 +1,9 @@
 // The table of operations in the window that match the search. A click on an operation selects it.
 
+import { durationText, momentText } from '../../checkers/time-text.ts';
 import { html } from '../html/escape.ts';
 import { numbers, table } from '../html/table.ts';
 import { countText } from '../text/safe-text.ts';
-import { durationText, momentText } from '../text/time-text.ts';
 import { labelWithStatus } from '../timeline/operation-labels.ts';
 import { formatAddress } from './address.ts';
 import { createElement, parseElement } from './elements.ts';

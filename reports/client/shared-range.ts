@@ -1,6 +1,6 @@
 // Makes the whole page follow the timeline's range: the pictures, the logs, the address, and a bar that shows the range.
 
-import { durationText, momentText } from '../text/time-text.ts';
+import { durationText, momentText } from '../../checkers/time-text.ts';
 import { button, createElement } from './elements.ts';
 import { logFilter } from './log-filter.ts';
 import { timePictures } from './time-pictures.ts';

@@ -9,6 +9,7 @@ import { referencedIds } from '../../checkers/operation-reference.ts';
 import { randomNumbers } from '../../checkers/random-numbers.ts';
 import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts';
 import { isQuick, sampleSize } from '../../checkers/sample-size.fixture.ts';
+import { momentText } from '../../checkers/time-text.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { markdownReport } from '../files/markdown.ts';
 import { RunView } from '../html/run-view.ts';
@@ -18,7 +19,6 @@ import { operationNumber } from '../model/operations/operation-numbers.ts';
 import { terminalSummary } from '../model/verdict/terminal-summary.ts';
 import { openWriters } from '../model/violation/open-writers.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
-import { momentText } from '../text/time-text.ts';
 import { objects } from './buggy-objects.fixture.ts';
 import { BuggyStore, bands, nodes } from './buggy-store.fixture.ts';
 

@@ -2,12 +2,12 @@
 // label, and a line through the linearization points.
 
 import { plural } from '../../checkers/plural.ts';
+import { momentText } from '../../checkers/time-text.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { paint } from '../html/palette.ts';
 import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, gridLines, pathData, place } from '../html/pictures/time-axis.ts';
 import { cross } from '../html/pictures/violation-marks.ts';
-import { momentText } from '../text/time-text.ts';
 import type { KeyHistory } from './key-history.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import type { Operations } from './operations.ts';

@@ -1,10 +1,10 @@
 // Draws the adapter's marks above the timeline, in one lane per node.
 
+import { durationText, momentText } from '../../checkers/time-text.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { paint } from '../html/palette.ts';
 import { fitting } from '../html/pictures/fault-bands.ts';
 import { place } from '../html/pictures/time-axis.ts';
-import { durationText, momentText } from '../text/time-text.ts';
 import type { PageData } from './operations.ts';
 import type { TimelineScale } from './timeline-scale.ts';
 

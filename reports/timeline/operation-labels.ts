@@ -1,7 +1,7 @@
 // Labels and descriptions of operations for the page.
 
+import { durationText, momentText } from '../../checkers/time-text.ts';
 import { type DescribedOperation, operationText } from '../text/operation-text.ts';
-import { durationText, momentText } from '../text/time-text.ts';
 import type { Operations } from './operations.ts';
 
 /** `write 2 → ok`, `cas 1 ⇒ 2 → found 3`, `read → unknown, timeout`. */

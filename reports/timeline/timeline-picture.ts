@@ -4,13 +4,13 @@
 // failure is hidden.
 
 import { plural } from '../../checkers/plural.ts';
+import { momentText } from '../../checkers/time-text.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { type Color, paint } from '../html/palette.ts';
 import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, frame, pathData, place, timeGrid } from '../html/pictures/time-axis.ts';
 import { deadlineMark, violationMarks, wrongBand } from '../html/pictures/violation-marks.ts';
 import { keyText } from '../text/operation-text.ts';
-import { momentText } from '../text/time-text.ts';
 import { markLanes, markLanesHeight } from './mark-lanes.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import { type Operations, type OutcomeName, outcomes } from './operations.ts';

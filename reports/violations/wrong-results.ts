@@ -8,10 +8,10 @@ import type {
   StaleReadEvidence,
 } from '../../checkers/counterexample.ts';
 import { operationRef } from '../../checkers/operation-reference.ts';
+import { durationText } from '../../checkers/time-text.ts';
 import { counterexamplePicture } from '../html/pictures/counterexample-picture.ts';
 import { valueText } from '../text/operation-text.ts';
 import { countText } from '../text/safe-text.ts';
-import { durationText } from '../text/time-text.ts';
 import type { ShownViolation } from './violation-kinds.ts';
 
 export const wrongResultHint =

@@ -390,7 +390,7 @@ describe('the result', () => {
     vi.spyOn(WitnessSearch.prototype, 'thoroughly').mockReturnValue({ kind: 'gave-up', cause: 'time' });
     expect(await check(valid, budget({ timeMs: 600_000 }))).toMatchObject({
       validity: 'unknown',
-      summary: 'the check of the kv ran out of time (600 s allowed)',
+      summary: 'the check of the kv ran out of time (10 min allowed)',
       lacks: [{ of: 'time' }],
     });
   });

@@ -2,9 +2,9 @@
 
 import { exceptionText, mostTellingFirst } from '../../../checkers/excused-event.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import { aroundViolation } from '../../../reports/model/logs/node-logs.ts';
 import { actionsCitedBy } from '../../../reports/model/violation/cited-actions.ts';
-import { momentText } from '../../../reports/text/time-text.ts';
 import { readLogs } from '../../check/read-watched-nodes.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';

@@ -1,10 +1,10 @@
 // What a journal shows about a violation: its operations, followed through the nodes, and the calls that matter most.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import { operationNumber } from '../../../reports/model/operations/operation-numbers.ts';
 import { drawnOperations, operationAt } from '../../../reports/model/violation/mentioned-operations.ts';
 import { keyText, operationText } from '../../../reports/text/operation-text.ts';
-import { momentText } from '../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { type Call, clientMachine, type Recorded, type Transfer, taskOf } from '../inspection/journal.ts';

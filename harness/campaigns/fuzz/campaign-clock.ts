@@ -1,7 +1,8 @@
 // Decides when a campaign's time is up. It takes longer only to finish its opening, or if it would otherwise be unknown, so that its verdict
 // does not depend on the machine's speed. Pure.
 
-import { formatDurationMs } from '../../plan/flags/duration.ts';
+import { durationText } from '../../../checkers/time-text.ts';
+import { nanosPerSecond } from '../../core/time/clock.ts';
 
 /** Without a budget, a gate's campaign may take this many times its time. */
 const maxFactor = 3;
@@ -70,5 +71,5 @@ export class CampaignClock {
 }
 
 function wholeSeconds(ms: number): string {
-  return formatDurationMs(Math.ceil(ms / 1_000) * 1_000);
+  return durationText(Math.ceil(ms / 1_000) * nanosPerSecond);
 }

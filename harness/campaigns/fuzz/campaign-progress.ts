@@ -1,7 +1,8 @@
 // Shows a campaign's progress on stderr, also while a long trial runs: live on a terminal, and now and then in a log.
 
 import { plural } from '../../../checkers/plural.ts';
-import { formatDurationMs } from '../../plan/flags/duration.ts';
+import { durationText } from '../../../checkers/time-text.ts';
+import { nanosPerSecond } from '../../core/time/clock.ts';
 import { RunningTasks } from '../../terminal/running-tasks.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { isLive } from '../../terminal/terminal.ts';
@@ -58,5 +59,5 @@ export class CampaignProgress implements Disposable {
 }
 
 function wholeSeconds(ms: number): string {
-  return formatDurationMs(Math.round(ms / 1000) * 1000);
+  return durationText(Math.round(ms / 1_000) * nanosPerSecond);
 }

@@ -116,12 +116,12 @@ describe('a campaign', () => {
       { ...unknown(3, 'all reads failed'), cause: 'lacks function read ever' },
       { ...unknown(5, 'n1 did not recover; no read succeeded'), cause: 'n1 did not recover' },
       { ...unknown(6, 'n3 did not recover'), cause: 'n3 did not recover' },
-      unknown(4, 'stopped at the CPU limit of 30s'),
+      unknown(4, 'stopped at the CPU limit of 30 s'),
     ]);
     expect(withoutVerdict.map(({ trials, example }) => [trials, example.sentence])).toEqual([
       [2, 'no read succeeded on n1'],
       [2, 'n1 did not recover; no read succeeded'],
-      [1, 'stopped at the CPU limit of 30s'],
+      [1, 'stopped at the CPU limit of 30 s'],
     ]);
     expect(exercised['faults']).toEqual({ kill: 1, pause: 0, clock: 0 });
   });

@@ -2,7 +2,6 @@
 
 import * as v from 'valibot';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { formatDurationMs } from '../../plan/flags/duration.ts';
 import type { Omission } from '../runner/omission.ts';
 import type { PlannedTrial } from './fuzz-target.ts';
 
@@ -49,7 +48,8 @@ export function mergeMissedOpenings(missed: readonly MissedOpening[]): MissedOpe
 /** For the list of what was not checked. It does not change a verdict. */
 export function openingOmissions(missed: MissedOpening | undefined): readonly Omission[] {
   if (missed === undefined) return [];
-  const time = formatDurationMs(missed.neededMs);
+  const { neededMs } = missed;
+  const time = neededMs < 60_000 ? `${neededMs / 1_000}s` : `${neededMs / 60_000}m`;
   return [
     {
       level: 'warning',

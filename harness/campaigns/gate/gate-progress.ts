@@ -2,8 +2,9 @@
 
 import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
+import { durationText } from '../../../checkers/time-text.ts';
 import { rowText } from '../../../reports/document/plain-text.ts';
-import { formatDurationMs } from '../../plan/flags/duration.ts';
+import { nanosPerSecond } from '../../core/time/clock.ts';
 import { readActivity } from '../../terminal/activity-file.ts';
 import { heartbeat } from '../../terminal/heartbeat.ts';
 import { RunningTasks } from '../../terminal/running-tasks.ts';
@@ -47,7 +48,7 @@ export function gateProgress(gate: Gate, directory: string, printRow?: (text: st
     );
   const timer = setInterval(() => {
     const seconds = Math.floor((performance.now() - begun) / 1000);
-    line.wait(textAt(formatDurationMs(seconds * 1000)));
+    line.wait(textAt(durationText(seconds * nanosPerSecond)));
   }, 1000);
   const beat = heartbeat((elapsed) => line.show(textAt(elapsed)));
   return {

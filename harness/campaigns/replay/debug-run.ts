@@ -3,9 +3,9 @@
 import { rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
+import { momentText } from '../../../checkers/time-text.ts';
 import { frameText } from '../../../reports/model/cause/evidence-lines.ts';
 import { safeLine } from '../../../reports/text/safe-text.ts';
-import { momentText } from '../../../reports/text/time-text.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { exitCodes } from '../../core/exit-codes.ts';

@@ -1,11 +1,11 @@
 // Renders a comparison of scorecards as one self-contained page.
 
+import { momentOfDay } from '../../../checkers/time-text.ts';
 import { type Content, type Html, html, prose } from '../../../reports/html/escape.ts';
 import { factList } from '../../../reports/html/fact-list.ts';
 import { badge } from '../../../reports/html/icons.ts';
 import { table } from '../../../reports/html/table.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
-import { momentOfDay } from '../../../reports/text/time-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { type ComparedFigure, type ComparedRow, type Comparison, differencesTitle } from './comparison.ts';
 import type { Scorecard } from './scorecard.ts';

@@ -1,8 +1,8 @@
 // Summarizes and formats measured values, with their unit and spread.
 
+import { durationText } from '../../../checkers/time-text.ts';
 import { quantiles } from '../../../reports/model/operations/time-windows.ts';
 import { countText } from '../../../reports/text/safe-text.ts';
-import { durationText } from '../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { Range } from './spread.ts';
 

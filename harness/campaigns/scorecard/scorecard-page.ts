@@ -1,6 +1,7 @@
 // Renders a scorecard's report.html: the guarantees with their results, measured values and runs.
 // The page has no script and makes no requests.
 
+import { momentOfDay } from '../../../checkers/time-text.ts';
 import { type Html, html, prose } from '../../../reports/html/escape.ts';
 import { factList } from '../../../reports/html/fact-list.ts';
 import { badge, conclusionLooks, icon, type Look } from '../../../reports/html/icons.ts';
@@ -9,7 +10,6 @@ import { renderSection, type Section } from '../../../reports/html/section.ts';
 import { table } from '../../../reports/html/table.ts';
 import { sentenceParts } from '../../../reports/model/verdict/sentence-parts.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
-import { momentOfDay } from '../../../reports/text/time-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { leftOutOf, standingLabels, summaryOf } from './conclude-scorecard.ts';
 import { growthPicture } from './growth-picture.ts';

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert';
 import { plural } from '../../../checkers/plural.ts';
-import { momentText } from '../../../reports/text/time-text.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
 import { fromTime } from '../../plan/faults/variations.ts';

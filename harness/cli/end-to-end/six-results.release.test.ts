@@ -28,7 +28,9 @@ it.each([
   await writeFile(preload, asTerminal);
   const env = { NODE_OPTIONS: `--require ${preload}`, CI: '', TERM: 'xterm', GITHUB_ACTIONS: '' };
   const { stdout, exitCode } = await project.startWith(env, ...command.split(' '));
-  const screen = stdout.replaceAll(/\d{4}-\d\d-\d\dT[\d-]+Z/g, 'TIME').replaceAll(/\([\dms ]+\)$/gm, '(1s)');
+  const screen = stdout
+    .replaceAll(/\d{4}-\d\d-\d\dT[\d-]+Z/g, 'TIME')
+    .replaceAll(/\(\d+ (?:s|min|min \d+ s)\)$/gm, '(1 s)');
   await expect(`$ faultline ${command}\n${screen}\n`).toMatchFileSnapshot(`testdata/six-results/${name}.txt`);
   expect(exitCode).toBe(expectedCode);
   expect(screen.split('\n').length).toBeLessThan(24);

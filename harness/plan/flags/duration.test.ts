@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { durationMs, formatDurationMs } from './duration.ts';
+import { durationMs } from './duration.ts';
 
 describe('a duration', () => {
   it.each([
@@ -25,15 +25,6 @@ describe('a duration', () => {
     expect(() => durationMs('time-limit', text)).toThrow(
       `--time-limit: "${text}" is not a duration; use a number`,
     );
-  });
-
-  it.each([
-    [250, '250ms'],
-    [1_500, '1.5s'],
-    [60_000, '1m'],
-    [150_000, '2m 30s'],
-  ])('of %i ms is written as %s', (ms, text) => {
-    expect(formatDurationMs(ms)).toBe(text);
   });
 
   it('without a unit is rejected with a suggestion', () => {

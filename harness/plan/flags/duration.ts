@@ -1,4 +1,4 @@
-// Parses and prints durations, such as `1m 30s`.
+// Parses durations, such as `1m 30s`.
 
 import { UsageError } from '../../core/errors.ts';
 
@@ -34,14 +34,4 @@ function parsed(text: string): number | undefined {
   const amounts = pattern.exec(text.trim())?.slice(1);
   if (amounts === undefined || amounts.every((amount) => amount === undefined)) return undefined;
   return units.reduce((sum, [ms], i) => sum + Number(amounts[i] ?? 0) * ms, 0);
-}
-
-/** The text of a duration: `30s`, `1m 30s`, `250ms`. */
-export function formatDurationMs(ms: number): string {
-  if (ms < 1000) return `${Math.round(ms)}ms`;
-  const seconds = ms / 1000;
-  if (seconds < 60) return `${Number(seconds.toFixed(1))}s`;
-  const minutes = Math.floor(seconds / 60);
-  const rest = Math.round(seconds - minutes * 60);
-  return rest === 0 ? `${minutes}m` : `${minutes}m ${rest}s`;
 }

@@ -3,10 +3,10 @@
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
+import { momentText, sequenceLabels } from '../../../checkers/time-text.ts';
 import { operationNumber } from '../../model/operations/operation-numbers.ts';
 import { laidOut, nodesOfProcess } from '../../model/violation/text-diagram.ts';
 import { keyText, operationText, outcomeOf } from '../../text/operation-text.ts';
-import { momentText, sequenceLabels } from '../../text/time-text.ts';
 import type { PictureInput } from '../../violations/violation-kinds.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { operationAddress } from '../operation-links.ts';

@@ -1,6 +1,6 @@
 // Draws faults in a picture over time: a lane at the top for each fault, with its name, and shading through everything below.
 
-import { durationText } from '../../text/time-text.ts';
+import { durationText } from '../../../checkers/time-text.ts';
 import { escaped, Html, html, svgProse } from '../escape.ts';
 import { faultColor, paint } from '../palette.ts';
 import { place } from './time-axis.ts';

@@ -1,6 +1,6 @@
 // Draws the state of each node over time, with lanes for its process, leadership, network and clock.
 
-import { momentText } from '../../text/time-text.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { legend } from '../legend.ts';
 import { type Color, paint } from '../palette.ts';

@@ -1,8 +1,8 @@
 // Plots how often reruns fail against the time from which they had fresh randomness.
 
+import { momentText } from '../../../checkers/time-text.ts';
 import type { Reruns } from '../../../harness/run-directory/point-of-no-return.ts';
 import { fittedRates, riseWindow } from '../../model/cause/point-of-no-return.ts';
-import { momentText } from '../../text/time-text.ts';
 import { type Html, html } from '../escape.ts';
 import { legend } from '../legend.ts';
 import { paint } from '../palette.ts';

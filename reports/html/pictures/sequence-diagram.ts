@@ -1,8 +1,8 @@
 // A sequence diagram: a column for the clients and for each node, and a row for each step, with its time and its operation.
 
+import { sequenceLabels } from '../../../checkers/time-text.ts';
 import type { Step } from '../../../harness/run-directory/explanation.ts';
 import type { MergedStep } from '../../model/cause/merged-steps.ts';
-import { sequenceLabels } from '../../text/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { type Color, paint } from '../palette.ts';
 import { fitting } from './fault-bands.ts';

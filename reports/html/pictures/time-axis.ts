@@ -1,6 +1,6 @@
 // Maps times of the run to positions in a picture, and draws the grid with its labels.
 
-import { durationText, momentText } from '../../text/time-text.ts';
+import { durationText, momentText } from '../../../checkers/time-text.ts';
 import { Html, html } from '../escape.ts';
 import { paint } from '../palette.ts';
 

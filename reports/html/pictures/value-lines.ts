@@ -1,8 +1,8 @@
 // Plots values per time window as lines, with a grid.
 
+import { durationText } from '../../../checkers/time-text.ts';
 import type { Window } from '../../model/operations/time-windows.ts';
 import { countText } from '../../text/safe-text.ts';
-import { durationText } from '../../text/time-text.ts';
 import { type Html, html } from '../escape.ts';
 import type { LineLook } from '../legend.ts';
 import { paint } from '../palette.ts';

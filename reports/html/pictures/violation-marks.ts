@@ -1,6 +1,6 @@
 // Marks on a chart: the period of wrong answers, the time at which each violation became certain, and the recovery deadline.
 
-import { momentText } from '../../text/time-text.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import { type Html, html } from '../escape.ts';
 import { paint } from '../palette.ts';
 import { place, type TimeAxis } from './time-axis.ts';

@@ -1,6 +1,7 @@
 // Compares two runs: verdict, settings, rates, latency and faults.
 
 import { plural } from '../../../checkers/plural.ts';
+import { durationText, momentOfDay } from '../../../checkers/time-text.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import type { RunListing } from '../../../harness/run-directory/list-runs.ts';
 import { shadedSpans } from '../../model/faults/fault-history.ts';
@@ -9,7 +10,6 @@ import { latenciesOf } from '../../model/operations/performance.ts';
 import { runFacts, shareText } from '../../model/operations/run-facts.ts';
 import { quantiles } from '../../model/operations/time-windows.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
-import { durationText, momentOfDay } from '../../text/time-text.ts';
 import { html, prose } from '../escape.ts';
 import { badge } from '../icons.ts';
 import { table } from '../table.ts';

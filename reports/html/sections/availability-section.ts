@@ -1,6 +1,7 @@
 // Availability and recovery: the effect of each fault, and the time to recover.
 
 import { plural } from '../../../checkers/plural.ts';
+import { durationText, momentText } from '../../../checkers/time-text.ts';
 import {
   answerTimes,
   aroundNanos,
@@ -8,7 +9,6 @@ import {
   faultImpacts,
 } from '../../model/operations/availability.ts';
 import { countText } from '../../text/safe-text.ts';
-import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { swatch } from '../pictures/fault-bands.ts';

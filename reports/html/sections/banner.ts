@@ -2,6 +2,7 @@
 
 import { faultCalls, isStorm } from '../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { durationText, momentOfDay } from '../../../checkers/time-text.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { type FaultAction, faultTotals } from '../../model/faults/fault-history.ts';
 import { isImported, isSimulated, okShareText } from '../../model/operations/run-facts.ts';
@@ -11,7 +12,6 @@ import { asSentence, capitalized } from '../../model/violation/describe-violatio
 import { rivalWriters } from '../../model/violation/rival-writers.ts';
 import { withNpx } from '../../text/npx-commands.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
-import { durationText, momentOfDay } from '../../text/time-text.ts';
 import { splitTrailingCommand } from '../../text/trailing-command.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
 import { factList } from '../fact-list.ts';

@@ -13,11 +13,11 @@ import {
 import type { History } from '../../../checkers/history/history.ts';
 import { operationRef } from '../../../checkers/operation-reference.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { durationText } from '../../../checkers/time-text.ts';
 import { operationNumber } from '../../model/operations/operation-numbers.ts';
 import { capitalized } from '../../model/violation/describe-violation.ts';
 import { keyText } from '../../text/operation-text.ts';
 import { countText } from '../../text/safe-text.ts';
-import { durationText } from '../../text/time-text.ts';
 import { type Content, type Html, html, prose } from '../escape.ts';
 import { badge, guaranteeLook } from '../icons.ts';
 import { linkedProse } from '../operation-links.ts';

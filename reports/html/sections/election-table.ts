@@ -3,9 +3,9 @@
 import { plural } from '../../../checkers/plural.ts';
 import { compareNames } from '../../../checkers/raft/node-pictures.ts';
 import { type ElectionRow, isFolded, summaryOf } from '../../../checkers/raft/overview/overview.ts';
+import { durationText, momentText } from '../../../checkers/time-text.ts';
 import type { ShadedSpan } from '../../model/faults/fault-history.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
-import { durationText, momentText } from '../../text/time-text.ts';
 import { type Content, type Html, html, prose } from '../escape.ts';
 import { swatch } from '../pictures/fault-bands.ts';
 import { table } from '../table.ts';

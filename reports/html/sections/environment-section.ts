@@ -1,12 +1,12 @@
 // The environment of the run, and the commands that repeat it.
 
 import type { Json } from '../../../checkers/json.ts';
+import { durationText } from '../../../checkers/time-text.ts';
 import { describeRoles } from '../../../harness/core/roles.ts';
 import type { PlanSummary } from '../../../harness/facts/plan-summary.ts';
 import { isImported, isSimulated } from '../../model/operations/run-facts.ts';
 import { wordsOf } from '../../text/evidence-text.ts';
 import { safeText, shortened } from '../../text/safe-text.ts';
-import { durationText } from '../../text/time-text.ts';
 import { commandBlock, type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import type { RunView } from '../run-view.ts';

@@ -1,9 +1,9 @@
 // The fault schedule: totals by fault, and a sentence for each injection.
 
+import { durationText, momentText } from '../../../checkers/time-text.ts';
 import { faultTotals } from '../../model/faults/fault-history.ts';
 import { type LoggedFault, nemesisLog } from '../../model/faults/nemesis-log.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
-import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { badge, faultLook } from '../icons.ts';

@@ -1,8 +1,8 @@
 // The state of the harness during the run: its problems and stalls.
 
 import { plural } from '../../../checkers/plural.ts';
+import { durationText } from '../../../checkers/time-text.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
-import { durationText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { factList } from '../fact-list.ts';
 import type { RunView } from '../run-view.ts';

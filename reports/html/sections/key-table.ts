@@ -1,10 +1,10 @@
 // The verdict for each key, worst first.
 
+import { momentText } from '../../../checkers/time-text.ts';
 import { keyVerdicts } from '../../model/operations/key-verdicts.ts';
 import { type KeyCounts, shareText } from '../../model/operations/run-facts.ts';
 import { keyText } from '../../text/operation-text.ts';
 import { countText } from '../../text/safe-text.ts';
-import { momentText } from '../../text/time-text.ts';
 import { code, type Html, html } from '../escape.ts';
 import { badge, validityLooks } from '../icons.ts';
 import type { RunView } from '../run-view.ts';

@@ -1,6 +1,7 @@
 // The nodes' logs, or their parts around the violations, merged by time with the steps of the nemesis and the violations.
 
 import { plural } from '../../../checkers/plural.ts';
+import { durationText, momentText } from '../../../checkers/time-text.ts';
 import type { NodeLog } from '../../../harness/run-directory/watched-nodes.ts';
 import {
   historyBegan,
@@ -14,7 +15,6 @@ import { operationNumber } from '../../model/operations/operation-numbers.ts';
 import { counterexampleTitle } from '../../model/violation/describe-violation.ts';
 import { incidentOf } from '../../model/violation/incident.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
-import { durationText, momentText } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { swatch } from '../pictures/fault-bands.ts';

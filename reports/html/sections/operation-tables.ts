@@ -1,11 +1,11 @@
 // Operations by function and outcome, and errors by code.
 
+import { durationText } from '../../../checkers/time-text.ts';
 import { latenciesOf } from '../../model/operations/performance.ts';
 import { shareText } from '../../model/operations/run-facts.ts';
 import { quantiles } from '../../model/operations/time-windows.ts';
 import { uncheckedText } from '../../model/verdict/unchecked-operations.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
-import { durationText } from '../../text/time-text.ts';
 import { code, type Html, html, prose } from '../escape.ts';
 import type { RunView } from '../run-view.ts';
 import { numbers, table } from '../table.ts';

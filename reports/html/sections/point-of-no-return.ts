@@ -1,12 +1,12 @@
 // The result of the search for the point of no return: the plot, and everything that happened in the window.
 
 import { plural } from '../../../checkers/plural.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import type { PointOfNoReturn } from '../../../harness/run-directory/point-of-no-return.ts';
 import { pointOfNoReturnText, shownPeriod } from '../../model/cause/point-of-no-return.ts';
 import { operationNumber } from '../../model/operations/operation-numbers.ts';
 import { callText, keyText } from '../../text/operation-text.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
-import { momentText } from '../../text/time-text.ts';
 import { type Content, type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { swatch } from '../pictures/fault-bands.ts';

@@ -3,6 +3,7 @@
 import type { StepReport } from '../../../checkers/actions/actions-checker.ts';
 import { stepText } from '../../../checkers/actions/steps.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import {
   type CitedAction,
   citedActions,
@@ -11,7 +12,6 @@ import {
 } from '../../model/violation/cited-actions.ts';
 import { capitalized } from '../../model/violation/describe-violation.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
-import { momentText } from '../../text/time-text.ts';
 import { code, type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { timelineAddress } from '../operation-links.ts';

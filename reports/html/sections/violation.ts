@@ -4,6 +4,7 @@
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import { forbiddenLogExcerpts } from '../../model/logs/forbidden-lines.ts';
 import { stallLogs } from '../../model/logs/stall-logs.ts';
 import { clusterAt } from '../../model/nodes/cluster-state.ts';
@@ -20,7 +21,6 @@ import {
 import { incidentOf } from '../../model/violation/incident.ts';
 import { drawnOperations } from '../../model/violation/mentioned-operations.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
-import { momentText } from '../../text/time-text.ts';
 import { shownViolation } from '../../violations/violation-kinds.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';

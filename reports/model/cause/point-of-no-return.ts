@@ -2,8 +2,8 @@
 // show one.
 
 import { plural } from '../../../checkers/plural.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import type { RerunSample, Reruns } from '../../../harness/run-directory/point-of-no-return.ts';
-import { momentText } from '../../text/time-text.ts';
 
 /** Fewer reruns than this say too little to be an end of the window. */
 export const minRuns = 4;

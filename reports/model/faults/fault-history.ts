@@ -16,11 +16,11 @@ import { skewOf } from '../../../checkers/faults/node-faults.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { nemesisEvents } from '../../../checkers/history/operation-kinds.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import type { FaultBand } from '../../../harness/nemesis/nemesis.ts';
 import { parseForced } from '../../../harness/nemesis/targets.ts';
 import { wordsOf } from '../../text/evidence-text.ts';
 import { safeLine, shortened } from '../../text/safe-text.ts';
-import { momentText } from '../../text/time-text.ts';
 
 export type FaultStatus = 'applied' | 'skipped' | 'failed' | 'unknown';
 

@@ -6,9 +6,9 @@ import { affectedTargets } from '../../../checkers/faults/fault-spans.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { pushTo } from '../../../checkers/push-to.ts';
+import { durationText } from '../../../checkers/time-text.ts';
 import { nanosPerMs } from '../../../harness/core/time/clock.ts';
 import { diskFaults } from '../../../harness/facts/disk-faults.ts';
-import { durationText } from '../../text/time-text.ts';
 
 /** Every text is an imperative clause. */
 export interface FaultWords {

@@ -2,9 +2,9 @@
 
 import { callBegunBy, type FaultSpan, faultCalls, faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { safeLine } from '../../text/safe-text.ts';
-import { momentText } from '../../text/time-text.ts';
 import { asSentence } from '../violation/describe-violation.ts';
 import { type FaultAction, faultActions } from './fault-history.ts';
 import { groupByHeal, placeText } from './fault-steps.ts';

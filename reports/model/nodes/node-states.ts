@@ -7,8 +7,8 @@ import type { History } from '../../../checkers/history/history.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { operationRef } from '../../../checkers/operation-reference.ts';
+import { durationText, momentText } from '../../../checkers/time-text.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { durationText, momentText } from '../../text/time-text.ts';
 import { incidentOf } from '../violation/incident.ts';
 import { type LeadSpan, type NodeStrip, timelinesOf } from './node-timelines.ts';
 

@@ -3,7 +3,7 @@
 import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import { awaitRecoveryCall, type StallEvidence } from '../../../checkers/faults/liveness.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { durationText } from '../../text/time-text.ts';
+import { durationText } from '../../../checkers/time-text.ts';
 
 /** Times are nanoseconds since the start of the history. */
 export interface MissedRecovery {

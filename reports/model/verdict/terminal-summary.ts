@@ -4,10 +4,10 @@
 import { styleText } from 'node:util';
 import type { Conclusion } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { durationText } from '../../../checkers/time-text.ts';
 import { shellWords } from '../../../harness/core/process/shell-words.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { safeLine, shortened, singleLine } from '../../text/safe-text.ts';
-import { durationText } from '../../text/time-text.ts';
 import { splitTrailingCommand } from '../../text/trailing-command.ts';
 import { wrappedText } from '../../text/wrap-text.ts';
 import { canMinimize } from '../cause/can-minimize.ts';

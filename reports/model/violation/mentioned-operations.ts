@@ -5,8 +5,8 @@ import type { History } from '../../../checkers/history/history.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { operationRef, referencedIds } from '../../../checkers/operation-reference.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import { operationText } from '../../text/operation-text.ts';
-import { momentText } from '../../text/time-text.ts';
 import { openWriters } from './open-writers.ts';
 
 const maxListed = 12;

@@ -3,6 +3,7 @@
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { textsAt } from '../../../../checkers/remark.ts';
+import { durationText, momentOfDay } from '../../../../checkers/time-text.ts';
 import {
   type Block,
   type Blocks,
@@ -14,7 +15,6 @@ import { excusedEvents, excusedLead } from '../../../../reports/document/excused
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
 import { excusedWarnings } from '../../../../reports/model/verdict/excused-events.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
-import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { distinctOmissions, omissionRemarks, omissionsByReason } from '../../runner/omission.ts';

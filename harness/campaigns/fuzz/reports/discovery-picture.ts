@@ -1,5 +1,6 @@
 // Draws the number of distinct findings over the time of a campaign. A curve that still rises at the end calls for a longer one.
 
+import { durationText } from '../../../../checkers/time-text.ts';
 import { type Html, html } from '../../../../reports/html/escape.ts';
 import { paint } from '../../../../reports/html/palette.ts';
 import {
@@ -9,7 +10,6 @@ import {
   place,
   ticks,
 } from '../../../../reports/html/pictures/time-axis.ts';
-import { durationText } from '../../../../reports/text/time-text.ts';
 import type { Campaign } from '../campaign.ts';
 import { groupFindings } from '../finding-groups.ts';
 

@@ -1,10 +1,11 @@
 // Runs trials in the simulator for Linux binaries, each within a CPU limit.
 
 import { join } from 'node:path';
+import { durationText } from '../../../../checkers/time-text.ts';
 import type { TestPlan } from '../../../controller/state/test-plan.ts';
 import { EnvironmentError, UsageError } from '../../../core/errors.ts';
 import { exitCodes } from '../../../core/exit-codes.ts';
-import { formatDurationMs } from '../../../plan/flags/duration.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
 import { usageMessageIn } from '../../runner/usage-message.ts';
 import { CpuLimit } from '../../simulation/cpu-limit.ts';
 import { keepRerun, type Rerun, rerunCold } from '../../simulation/reruns.ts';
@@ -183,7 +184,7 @@ async function withinLimits<Recorded>(
       await stop.ifStuck(simulation.plan.seed === firstSeed);
       return stop.signal.aborted ? undefined : Math.min(2 * limitMs, maxCpuMs);
     }
-    const reason = `stopped at the CPU limit of ${formatDurationMs(limitMs)}; raise it with --trial-cpu`;
+    const reason = `stopped at the CPU limit of ${durationText(limitMs * nanosPerMs)}; raise it with --trial-cpu`;
     if (limitMs > maxCpuMs) stop.now(reason);
     else await stop.unlessOverdue(reason);
     return stop.signal.aborted ? undefined : overdueCpuFactor * maxCpuMs;

@@ -2,6 +2,7 @@
 
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { textsAt } from '../../../../checkers/remark.ts';
+import { durationText, momentOfDay } from '../../../../checkers/time-text.ts';
 import type {
   Block,
   Blocks,
@@ -12,7 +13,6 @@ import type {
 import { inFiles } from '../../../../reports/document/document.ts';
 import { excusedEvents, excusedLead } from '../../../../reports/document/excused-events.ts';
 import { eventLines, excusedWarnings } from '../../../../reports/model/verdict/excused-events.ts';
-import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';

@@ -1,12 +1,13 @@
 // The list of a gate: a row for each test, for each saved finding and for the campaign, with its failures.
 
 import { plural } from '../../../../checkers/plural.ts';
+import { durationText } from '../../../../checkers/time-text.ts';
 import type { Blocks } from '../../../../reports/document/document.ts';
 import { inFiles, inLogsAndFiles, type TestRow } from '../../../../reports/document/document.ts';
 import { conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
 import { statusLooks } from '../../../../reports/html/status-list.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
-import { formatDurationMs } from '../../../plan/flags/duration.ts';
+import { nanosPerSecond } from '../../../core/time/clock.ts';
 import { isSystemFile } from '../../../plan/user-files/system-file.ts';
 import type { Campaign } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
@@ -76,7 +77,7 @@ export function campaignRow(campaign: Campaign, failures: Blocks): TestRow {
 }
 
 function timeText(ms: number): string {
-  return formatDurationMs(Math.ceil(ms / 1_000) * 1_000);
+  return durationText(Math.ceil(ms / 1_000) * nanosPerSecond);
 }
 
 export function testEntry(test: TestOutcome, place: Place) {

@@ -2,8 +2,8 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { momentText } from '../../../../checkers/time-text.ts';
 import { pointOfNoReturnText, shownPeriod } from '../../../../reports/model/cause/point-of-no-return.ts';
-import { momentText } from '../../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { pointOfNoReturnFile, type Reruns } from '../../../run-directory/point-of-no-return.ts';
 import { reproduces } from '../../runner/attempt.ts';

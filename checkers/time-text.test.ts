@@ -23,6 +23,8 @@ describe('times in words', () => {
       [99_960_000_000, '100 s'],
       [120_000_000_000, '2 min'],
       [125_000_000_000, '2 min 5 s'],
+      [299_400_000_000, '4 min 59 s'],
+      [299_600_000_000, '5 min'],
     ];
     for (const [nanos, text] of cases) expect(durationText(nanos)).toBe(text);
   });
