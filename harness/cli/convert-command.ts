@@ -11,7 +11,7 @@ import { ignoredText } from '../../checkers/ignored.ts';
 import { requestedMapper } from '../check/requested-mapper.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../core/exit-codes.ts';
-import { writeAtomically } from '../core/write-atomically.ts';
+import { openAtomically } from '../core/write-atomically.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { ConvertArguments } from './arguments/check-arguments.ts';
@@ -93,7 +93,9 @@ async function writeOutput(path: string, chunks: Iterable<string>, force: boolea
   // Replace the file, not a link to it.
   const target = await realpath(path).catch(() => path);
   try {
-    writeAtomically(target, chunks, { overwrite: force });
+    using file = openAtomically(target);
+    for (const chunk of chunks) file.append(chunk);
+    file.commit({ overwrite: force });
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') throw taken(path);

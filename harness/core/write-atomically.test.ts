@@ -2,34 +2,38 @@ import { mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { writeAtomically } from './write-atomically.ts';
+import { openAtomically, writeAtomically } from './write-atomically.ts';
 
 const scratch = () => mkdtempDisposableSync(join(tmpdir(), 'faultline-write-'));
 
-it.each([['ab'], [Buffer.from('ab')], [['a', 'b']]])('replaces a file with %j', (content) => {
+it('replaces a file, and leaves no other', () => {
   using directory = scratch();
   const path = join(directory.path, 'file');
   writeFileSync(path, 'old');
-  writeAtomically(path, content);
+  writeAtomically(path, 'ab');
   expect([readFileSync(path, 'utf8'), readdirSync(directory.path)]).toEqual(['ab', ['file']]);
 });
 
-it('leaves only the old file if the content fails halfway', () => {
+it('leaves only the old file without a commit', () => {
   using directory = scratch();
   const path = join(directory.path, 'file');
-  function* failing(): Generator<string> {
-    yield 'half';
-    throw new Error('no more');
-  }
   writeFileSync(path, 'old');
-  expect(() => writeAtomically(path, failing())).toThrow('no more');
+  {
+    using file = openAtomically(path);
+    file.append('half');
+  }
   expect([readFileSync(path, 'utf8'), readdirSync(directory.path)]).toEqual(['old', ['file']]);
 });
 
 it('keeps an existing file unless it may overwrite it', () => {
   using directory = scratch();
   const path = join(directory.path, 'file');
-  writeAtomically(path, 'first', { overwrite: false });
-  expect(() => writeAtomically(path, 'second', { overwrite: false })).toThrow('EEXIST');
+  const create = (text: string): void => {
+    using file = openAtomically(path);
+    file.append(text);
+    file.commit({ overwrite: false });
+  };
+  create('first');
+  expect(() => create('second')).toThrow('EEXIST');
   expect([readFileSync(path, 'utf8'), readdirSync(directory.path)]).toEqual(['first', ['file']]);
 });

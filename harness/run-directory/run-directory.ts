@@ -9,7 +9,7 @@ import type { Op } from '../../checkers/history/operation.ts';
 import { EnvironmentError } from '../core/errors.ts';
 import { writeErrorText } from '../core/full-disk.ts';
 import { maskTexts } from '../core/secrets/known-secrets.ts';
-import { writeAtomically, writeJsonAtomically } from '../core/write-atomically.ts';
+import { openAtomically, writeJsonAtomically } from '../core/write-atomically.ts';
 import { link, stampOf } from './series-directory.ts';
 
 const FLUSH_MS = 250;
@@ -152,7 +152,9 @@ export function openRunDirectory(path: string): ReportDirectory {
       if (!target.startsWith(directory + sep))
         throw new Error(`a report tried to write outside its run directory: ${file}`);
       await mkdir(dirname(target), { recursive: true });
-      writeAtomically(target, content);
+      using pending = openAtomically(target);
+      for await (const part of typeof content === 'string' ? [content] : content) pending.append(part);
+      pending.commit();
     },
   };
 }
