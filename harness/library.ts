@@ -11,7 +11,7 @@ import type { EnvironmentProvider, LocalOptions } from './api/environment.ts';
 import type { RunOptions, TestRun } from './api/run.ts';
 import type { System } from './api/system.ts';
 import { fullVerdict } from './campaigns/gate/assert-linearizable.ts';
-import { type ConfigFile, type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
+import { type ConfigFile, type GateConfig, parseGateConfig } from './campaigns/gate/gate-config.ts';
 import { guardExit } from './core/process/exit-guard.ts';
 import { localEnvironment as localProvider } from './environments/local/provider.ts';
 import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config/config-shape.ts';
@@ -88,7 +88,7 @@ export function defineConfig(config: EitherConfig): ConfigFile;
 export function defineConfig(
   config: TestConfig | AdapterConfig | ConfigFile,
 ): TestConfig | AdapterConfig | ConfigFile {
-  if ('tests' in config || 'fuzz' in config || 'expectedViolations' in config) refuseMisshapenGate(config);
+  if ('tests' in config || 'fuzz' in config || 'expectedViolations' in config) parseGateConfig(config);
   else refuseUnknownSettings(config);
   return config;
 }

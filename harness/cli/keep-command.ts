@@ -2,7 +2,7 @@
 // regression test.
 
 import { existsSync, rmSync } from 'node:fs';
-import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
+import { mkdir, realpath, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
 import { durationText } from '../../checkers/time-text.ts';
@@ -27,6 +27,7 @@ import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { nanosPerSecond } from '../core/time/clock.ts';
+import { readJsonc } from '../plan/config/read-jsonc.ts';
 import { without, withoutSchedule } from '../plan/config/saved-config.ts';
 import { testOfRun } from '../plan/config/test-of-run.ts';
 import {
@@ -201,7 +202,7 @@ async function findingIn(run: string, { system, signature }: KeepArguments): Pro
   const isMinimized =
     existsSync(file) && (signature === undefined || signature === checked.watched?.explanation?.signature);
   if (!isMinimized) return findingOfRun(chosen, faultsOfViolation(chosen), config);
-  const cause = parseFinding(await readFile(file, 'utf8'), file);
+  const cause = parseFinding(await readJsonc(file), file);
   // Only the run's config was checked for foreign code. The cause's test differs from it in the load and the warm-up, which `why` chose.
   const { concurrency, rate, warmUpMs } = configOfFinding(cause);
   const test = { ...without(config, 'concurrency', 'rate'), ...defined({ concurrency, rate, warmUpMs }) };

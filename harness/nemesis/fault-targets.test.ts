@@ -138,3 +138,12 @@ describe('fault targets', () => {
     }
   });
 });
+
+it.each([
+  ['kill:FOLLOWERS', 'followers'],
+  ['kill:N1+N2', ['n1', 'n2']],
+  ['kill:Leader', ['Leader']],
+  ['kill:leader', 'primaries'],
+])('%s is read whatever its capitals, and an exact name comes first', (entry, value) => {
+  expect(splitTargets(entry, ['n1', 'n2', 'Leader']).targets).toEqual({ kill: [value] });
+});

@@ -4,6 +4,7 @@ import { type NamedTarget } from '../../checkers/coverage/named-targets.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
+import { knownSpelling } from '../core/known-spelling.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
 import type { Role } from '../core/roles.ts';
 import { type FaultTraits, hitsOnlyLinks } from '../facts/fault-traits.ts';
@@ -27,6 +28,27 @@ export function targetWordsOf(kind: FaultTraits['targets']): Readonly<Record<str
 /** Stands in for a version pair, and makes a gate try all pairs. */
 export const everyPair = 'pairs';
 
+/** Every fault has a name in lower case, also one of an adapter. Its target stays, since that may name a node or a role. */
+export function withLowerCaseFault(entry: string): string {
+  return entry.replace(/^[^:]*/, (name) => name.toLowerCase());
+}
+
+/** Spells the words of a target, whatever their capitals. `names` are the nodes and roles. Versions and programs stay. */
+function spelledTarget(fault: string, text: string, names: readonly string[]): string {
+  const kind = faultTraits(fault).targets;
+  if (kind === 'versions') return text;
+  const known = [...Object.keys(targetWordsOf(kind)), ...names];
+  const [place = '', ...program] = text.split('/');
+  const words = place.split(/([:+]|\.\.)/).map((word) => knownSpelling(word, known));
+  return [words.join(''), ...program].join('/');
+}
+
+/** An entry of `--nemesis` with Faultline's spelling of its target. */
+export function withSpelledTarget(entry: string, names: readonly string[]): string {
+  const [fault = '', text] = entry.split(/:(.*)/s);
+  return text === undefined ? entry : `${fault}:${spelledTarget(fault, text, names)}`;
+}
+
 /** Divides `kill:leader,pause` into the names `kill,pause` and the targets. Throws UsageError for a target that the fault cannot have. */
 export function splitTargets(
   list: string,
@@ -35,10 +57,12 @@ export function splitTargets(
 ): { readonly names: string; readonly targets: FaultTargets; readonly named: readonly NamedTarget[] } {
   const targets: Record<string, Json[]> = {};
   const named = new Map<string, NamedTarget>();
+  const places = [...nodes, ...roles.map(({ name }) => name)];
   const names = list.split(',').map((entry) => {
     const [name = '', text] = entry.split(/:(.*)/s).map((word) => word.trim());
     if (text === undefined) return name;
-    const target = { name: `${name}:${text}`, fault: name, value: targetOf(name, text, nodes, roles) };
+    const value = targetOf(name, spelledTarget(name, text, places), nodes, roles);
+    const target = { name: `${name}:${text}`, fault: name, value };
     (targets[name] ??= []).push(target.value);
     named.set(target.name, target);
     return name;

@@ -3,11 +3,12 @@
 import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
+import { knownSpelling } from '../core/known-spelling.ts';
 import { addPublicNames } from '../core/secrets/known-secrets.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
-import { callValue } from './faults/call-targets.ts';
+import { callName, callValue } from './faults/call-targets.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { toCommand } from './flags/config-command.ts';
@@ -68,15 +69,15 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   };
   if (recording === undefined) return planned;
   const { nodes } = plan.summary;
-  if (!recording.nodes.every((node) => nodes.includes(node)))
+  if (!recording.nodes.every((node) => nodes.includes(knownSpelling(node, nodes))))
     throw new UsageError(
       `--faults ${given.faults}: was recorded on the nodes ${recording.nodes.join(', ')}, but this test has ${nodes.join(', ')}`,
     );
   const cluster = { flag: `--faults ${given.faults}`, faults: plan.faults, nodes };
-  const calls = recording.calls.map((call) => ({
-    ...call,
-    ...defined({ value: callValue(cluster, call.f, call.value) }),
-  }));
+  const calls = recording.calls.map((call) => {
+    const f = callName(cluster, call.f);
+    return { ...call, f, ...defined({ value: callValue(cluster, f, call.value) }) };
+  });
   const aimed = { ...recording, calls };
   const script = recordedScript(aimed);
   const summary = {

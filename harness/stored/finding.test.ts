@@ -15,7 +15,7 @@ const finding = {
   lengthMs: 1887,
   calls: [{ atMs: 884, tookMs: 2, f: 'power-off', value: ['n1'] }],
 };
-const read = (changes: object) => parseFinding(JSON.stringify({ ...finding, ...changes }), 'x.json');
+const read = (changes: object) => parseFinding({ ...finding, ...changes }, 'x.json');
 
 it('a finding keeps all but the members that named its version', () => {
   expect(read({ durableStart: true, writtenFor: '0.8', hasDeletes: true })).toEqual({

@@ -14,8 +14,9 @@ import type { CampaignPlan } from './trial-line.ts';
 export function describeCampaign(
   options: FuzzOptions,
   { environment, mutant, minTrials, shard, firstSeed, lastSeed }: FuzzPlan,
-  { system, space, image, variables = {} }: Pick<FuzzTarget, 'system' | 'space' | 'image' | 'variables'>,
+  target: Pick<FuzzTarget, 'system' | 'space' | 'image' | 'variables' | 'nemesis'>,
 ): CampaignPlan {
+  const { system, space, image, variables = {}, nemesis = options.nemesis } = target;
   const seeds = `${firstSeed}..${Number.isFinite(lastSeed) ? lastSeed : ''}`;
   // The system counts by its name, since each machine may keep the adapter elsewhere.
   const resolved = { ...options, system, environment, ...defined({ mutant, image }) };
@@ -38,7 +39,7 @@ export function describeCampaign(
     id: createHash('sha256').update(identity).digest('hex').slice(0, 12),
     ...(shard.count > 1 && { shard }),
     flags,
-    goals: namedFaults(options.nemesis, space),
+    goals: namedFaults(nemesis, space),
     space,
   };
 }

@@ -14,6 +14,8 @@ export interface FuzzTarget extends AsyncDisposable {
   /** What its Compose project takes from the shell. */
   readonly variables?: Readonly<Record<string, string>>;
   readonly space: CampaignPlan['space'];
+  /** The faults and targets that the user named, in Faultline's spelling. */
+  readonly nemesis?: readonly string[];
   /** Faults outside its space that a trial may have nevertheless. */
   readonly undrawnFaults?: readonly string[];
   /** An upper bound for the trials of the opening and the corpus. */

@@ -5,7 +5,7 @@ import { concludeGate, trialsAcceptedBy } from './conclude-gate.ts';
 import { fuzzOptionsOf } from './fuzz-config.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
-import { refuseMisshapenGate } from './gate-config.ts';
+import { parseGateConfig } from './gate-config.ts';
 
 const today = '2026-01-02';
 
@@ -54,8 +54,8 @@ describe('the configuration', () => {
   });
 
   it('needs no tests besides a campaign, and rejects unknown options', () => {
-    expect(() => refuseMisshapenGate({ fuzz: { for: '1m' } })).not.toThrow();
-    expect(() => refuseMisshapenGate({ fuzz: { minTrails: 5 } as never })).toThrow(
+    expect(() => parseGateConfig({ fuzz: { for: '1m' } })).not.toThrow();
+    expect(() => parseGateConfig({ fuzz: { minTrails: 5 } as never })).toThrow(
       /fuzz: unknown 'minTrails'.*minTrials/,
     );
   });

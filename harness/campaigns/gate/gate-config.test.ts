@@ -1,14 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type GateConfig, matrixOf, refuseMisshapenGate } from './gate-config.ts';
+import { type GateConfig, matrixOf, parseGateConfig } from './gate-config.ts';
 
-describe('refuseMisshapenGate', () => {
+describe('parseGateConfig', () => {
   const tests = { a: { workload: 'register' } };
   const known = { workload: 'register', reason: 'bug 7', until: '2027-03-31' };
 
   it('accepts what the types allow', () => {
-    expect(() =>
-      refuseMisshapenGate({ tests, minAvailability: 0.9, expectedViolations: [known] }),
-    ).not.toThrow();
+    expect(() => parseGateConfig({ tests, minAvailability: 0.9, expectedViolations: [known] })).not.toThrow();
   });
 
   it.each<readonly [unknown, string]>([
@@ -32,7 +30,7 @@ describe('refuseMisshapenGate', () => {
     ],
     [{ tests, expectedViolations: [{ reason: 'r', until: '2027-02-03' }] }, 'selects no tests'],
   ])('refuses %j', (config, message) => {
-    expect(() => refuseMisshapenGate(config as GateConfig)).toThrow(message);
+    expect(() => parseGateConfig(config as GateConfig)).toThrow(message);
   });
 });
 

@@ -1,14 +1,13 @@
 // Finds and loads a gate's configuration file.
 
 import { existsSync, statSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
-import { jsonOf } from '../../plan/config/json-text.ts';
+import { readJsonc } from '../../plan/config/read-jsonc.ts';
 import { defaultExportOf } from '../../plan/user-files/user-file.ts';
-import { type ConfigFile, type GateConfig, refuseMisshapenGate } from './gate-config.ts';
+import { type ConfigFile, type GateConfig, parseGateConfig } from './gate-config.ts';
 
-const names = ['ts', 'mts', 'js', 'mjs', 'json'].map((extension) => `faultline.config.${extension}`);
+const names = ['ts', 'mts', 'js', 'mjs', 'json', 'jsonc'].map((extension) => `faultline.config.${extension}`);
 
 /** Files that mark a results directory. */
 const results = ['run.json', 'gate.json', 'campaign.json', 'scorecard.json'];
@@ -54,17 +53,13 @@ export async function loadConfig(path: string): Promise<GateConfig> {
   if (found === undefined) throw new UsageError(`--config: ${path} does not exist`);
   if (found.isDirectory())
     throw new UsageError(`--config: ${path} is a directory; pass the configuration file`);
-  const config = /\.json$/i.test(path)
-    ? jsonOf(await readFile(path, 'utf8'), path)
-    : await defaultExportOf(path, '--config');
+  const config = /\.jsonc?$/i.test(path) ? await readJsonc(path) : await defaultExportOf(path, '--config');
   if (config === undefined)
     throw new UsageError(`${path}: has no default export; write: export default defineConfig({ tests: … })`);
   try {
-    refuseMisshapenGate(config as GateConfig);
+    return parseGateConfig(config as ConfigFile);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     throw new UsageError(`${path}: ${error.message}`, { cause: error });
   }
-  const { tests = {}, ...others } = config as ConfigFile;
-  return { ...others, tests };
 }

@@ -1,6 +1,7 @@
 // Decides whether the configuration accepts a run's violations. Each kind or signature needs its own entry.
 
 import type { TestPlan } from '../../controller/state/test-plan.ts';
+import { knownSpelling } from '../../core/known-spelling.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
 import { type Attempt, hasSignature, signatureOf, type Violation, type ViolationName } from './attempt.ts';
 import type { ExpectedViolation } from './policy.ts';
@@ -38,9 +39,10 @@ export function today(): string {
 export function isAbout(known: ExpectedViolation, test: Selectable): boolean {
   const { faults, unusedFaults = [], settings = [] } = test;
   return (
-    (['test', 'workload', 'system', 'environment'] as const).every(
+    (['test', 'workload', 'environment'] as const).every(
       (name) => known[name] === undefined || known[name] === test[name],
     ) &&
+    (known.system === undefined || knownSpelling(known.system, [test.system]) === test.system) &&
     (known.fault === undefined || faults.includes(known.fault)) &&
     (known.faults ?? []).every((fault) => faults.includes(fault) && !unusedFaults.includes(fault)) &&
     (known.settings === undefined || separated(known.settings).every((each) => settings.includes(each)))

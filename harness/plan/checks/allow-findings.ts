@@ -2,7 +2,7 @@
 
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import { raftRuleNames } from '../../../checkers/raft/rule-names.ts';
-import { type CheckerSpec, findingKinds } from '../../../checkers/registry.ts';
+import { type CheckerSpec, findingKinds, objectCheckers } from '../../../checkers/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import { unknownName } from '../../core/unknown-name.ts';
@@ -10,6 +10,9 @@ import { assertionPrefix } from '../../facts/assertions.ts';
 import { invariantNames } from '../../verdict/status/invariants.ts';
 
 const runKinds: readonly string[] = [...new Set([liveness, ...invariantNames, ...raftRuleNames])];
+
+/** What `--allow` takes with one checker or another, besides assertions. */
+export const allowableKinds: readonly string[] = [...runKinds, ...objectCheckers.flatMap(findingKinds)];
 
 export const knownViolationAdvice =
   "for fuzz and gate, list a known violation such as 'stale-read' in the configuration file's expectedViolations";

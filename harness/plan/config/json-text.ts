@@ -1,4 +1,4 @@
-// Parses JSON from a user's file.
+// Parses the JSON that Faultline has stored, and checks the shape of any JSON.
 
 import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';

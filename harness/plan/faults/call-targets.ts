@@ -1,9 +1,13 @@
-// Reads the target of a call in `--fault-calls` or `--faults` before the test, so that a wrong one costs no run.
+// Reads the name and the target of a call in `--fault-calls` or `--faults` before the test, so that a wrong one costs no run.
 
+import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
+import { awaitLeaderCall } from '../../../checkers/faults/liveness.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
+import { knownSpelling, withKnownFields } from '../../core/known-spelling.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import type { FaultTraits } from '../../facts/fault-traits.ts';
+import { awaitWriteCall } from '../../nemesis/await-write.ts';
 import { parseClockCall } from '../../nemesis/clock/clock-amounts.ts';
 import { targetWordsOf } from '../../nemesis/fault-targets.ts';
 import { parseShape } from '../../nemesis/network/partition-shapes.ts';
@@ -25,16 +29,29 @@ interface Place {
   readonly nodes: readonly string[];
 }
 
+/** The fields that a call's value may have. */
+const valueFields = ['targets', 'target', 'role', 'program', 'force', 'byMs', 'rate', 'strobe'];
+
+/** The name of the call, in lower case as all are. Throws UsageError if none of the faults has it. */
+export function callName({ flag, faults }: Cluster, typed: string): string {
+  const f = typed.toLowerCase();
+  const known = faultBands(faults).flatMap(({ from, to }) => [...from, ...to]);
+  if ([awaitWriteCall, awaitLeaderCall].includes(f) || known.includes(callBegunBy(f) ?? f)) return f;
+  const allowed = allowedInstead(f, known, known.join(', ') || 'none');
+  throw new UsageError(`${flag}: no fault of this test has the call "${typed}"; ${allowed}`);
+}
+
 /** The value as the fault takes it: a target of `--nemesis`, such as `leader` or `n1`, works here too. Throws UsageError. */
 export function callValue(
   { flag, faults, nodes }: Cluster,
   f: string,
-  value: Json | undefined,
+  typed: Json | undefined,
 ): Json | undefined {
   const fault = faultBands(faults).find(({ from }) => from.includes(f))?.name;
-  if (fault === undefined || value === undefined) return value;
+  if (fault === undefined || typed === undefined) return typed;
   const kind = faultTraits(fault).targets;
-  if (kind === 'versions') return value;
+  if (kind === 'versions') return typed;
+  const value = withKnownFields(typed, [...valueFields, ...nodes]);
   const place = { flag, f, kind, nodes };
   if (!isJsonObject(value) || value['targets'] === undefined) return targetsValue(value, place);
   const whole = { ...value, targets: targetsValue(value['targets'], place) };
@@ -47,11 +64,29 @@ export function callValue(
 }
 
 function targetsValue(value: Json, place: Place): Json {
-  if (typeof value === 'string')
-    return place.kind !== 'partitions' && isNodeName(value, place) ? [value] : wordValue(value, place);
-  if (isJsonObject(value) && typeof value['target'] === 'string')
-    return { ...value, target: wordValue(value['target'], place) };
-  return value;
+  if (typeof value === 'string') {
+    const word = spelledWord(value, place);
+    return place.kind !== 'partitions' && isNodeName(word, place) ? [word] : wordValue(word, place);
+  }
+  if (!isJsonObject(value)) return withNodeNames(value, place.nodes);
+  if (typeof value['target'] === 'string')
+    return { ...value, target: wordValue(spelledWord(value['target'], place), place) };
+  // A grudge lists, for each node, those that it does not hear.
+  const entries = Object.entries(value).map(([name, member]) => [
+    name,
+    place.nodes.includes(name) ? withNodeNames(member, place.nodes) : member,
+  ]);
+  return Object.fromEntries(entries) as Json;
+}
+
+function spelledWord(word: string, { kind, nodes }: Place): string {
+  return knownSpelling(word, [...Object.entries(targetWordsOf(kind)).flat(), ...nodes]);
+}
+
+/** For a list of nodes, or the sides of a partition. */
+function withNodeNames(value: Json, nodes: readonly string[]): Json {
+  if (Array.isArray(value)) return value.map((each: Json) => withNodeNames(each, nodes));
+  return typeof value === 'string' ? knownSpelling(value, nodes) : value;
 }
 
 function isNodeName(word: string, { kind, nodes }: Place): boolean {

@@ -1,6 +1,6 @@
 // Reads the faults that `--faults` replays from a run directory, a kept finding, or a fault schedule.
 
-import { readFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import * as v from 'valibot';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
@@ -10,21 +10,30 @@ import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { readSimulationFacts } from '../../simulator/simulation-facts.ts';
 import { migrateSchedule } from '../../stored/finding.ts';
-import { jsonOf, shaped } from '../config/json-text.ts';
+import { shaped } from '../config/json-text.ts';
+import { readJsonc } from '../config/read-jsonc.ts';
 import { parseSavedConfig } from '../config/saved-config.ts';
 import type { TestConfig } from '../config/test-config.ts';
+import { typedObject } from '../config/typed-object.ts';
 import { simulatesStore } from '../environments.ts';
 import { defaultFaultsOf } from './default-faults.ts';
 import { type FaultRecording, faultRecording } from './fault-recording.ts';
 import { dueEndMs } from './main-end.ts';
-import { callsShape, milliseconds, nonNegativeInteger, parseFinding, recordingOf } from './saved-finding.ts';
+import {
+  callsShape,
+  faultsShape,
+  milliseconds,
+  nonNegativeInteger,
+  parseFinding,
+  recordingOf,
+} from './saved-finding.ts';
 import { simulatedWarmUpMs } from './simulated-timing.ts';
 import { invokedFaultCalls, withFaultCalls } from './variations.ts';
 
-const fileShape = v.strictObject({
+const fileShape = typedObject({
   format: v.literal(1),
   nodes: v.array(v.string()),
-  faults: v.array(v.string()),
+  faults: faultsShape,
   seed: nonNegativeInteger,
   lengthMs: milliseconds,
   calls: callsShape,
@@ -32,7 +41,7 @@ const fileShape = v.strictObject({
   isFinding: v.exactOptional(v.literal(true)),
   operations: v.exactOptional(
     v.array(
-      v.strictObject({
+      typedObject({
         atMs: milliseconds,
         thread: nonNegativeInteger,
         f: v.string(),
@@ -100,10 +109,9 @@ export function otherSystemWarnings(recorded: PlanSummary, planned: PlanSummary)
 }
 
 async function readFaultFile(path: string): Promise<FaultRecording> {
-  const text = await readFile(path, 'utf8');
   const place = `--faults ${path}`;
-  const json = jsonOf(text, place);
-  if (Object(json).violation !== undefined) return recordingOf(parseFinding(text, place));
+  const json = await readJsonc(path, place);
+  if (Object(json).violation !== undefined) return recordingOf(parseFinding(json, place));
   const { format: _format, ...recording } = shaped(migrateSchedule(json), fileShape, place);
   return recording;
 }

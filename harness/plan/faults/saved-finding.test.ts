@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parseJsonc } from '../config/parse-jsonc.ts';
 import { findingText, parseFinding } from './saved-finding.ts';
 
 const text = `{
@@ -19,12 +20,14 @@ const text = `{
 }
 `;
 
+const parse = (content: string) => parseFinding(parseJsonc(content, 'x.json'), 'x.json');
+
 it('a finding is written as it was read', () => {
-  const finding = parseFinding(text, 'x.json');
+  const finding = parse(text);
   expect(finding).toMatchObject({ seed: 5, calls: [{ f: 'start-partition', value: 'leader' }, {}] });
   expect(findingText(finding)).toBe(text);
   const without = { ...finding, calls: [] };
-  expect(parseFinding(findingText(without), 'x.json')).toEqual(without);
+  expect(parse(findingText(without))).toEqual(without);
 });
 
 it.each([
@@ -32,7 +35,7 @@ it.each([
   ['"format": 2', '"format": 3', /^x\.json: has format 3, which needs a newer version of Faultline$/],
   ['"faultline test', '"rm', /^x\.json: test: /],
   ['{', '', /^x\.json: is not JSON: /],
-  ['"tries"', '"trys"', /^x\.json: /],
+  ['"tries"', '"trys"', /^x\.json: the file: unknown field 'trys'; /],
 ])('an error names the file and the member: %s as %s', (before, after, message) => {
-  expect(() => parseFinding(text.replace(before, after), 'x.json')).toThrow(message);
+  expect(() => parse(text.replace(before, after))).toThrow(message);
 });

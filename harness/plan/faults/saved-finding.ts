@@ -4,9 +4,12 @@
 import * as v from 'valibot';
 import type { Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
+import { withLowerCaseFault } from '../../nemesis/fault-targets.ts';
 import { migrateFinding } from '../../stored/finding.ts';
-import { jsonOf, shaped } from '../config/json-text.ts';
+import { shaped } from '../config/json-text.ts';
+import { parseDay } from '../config/parse-day.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
+import { typedObject } from '../config/typed-object.ts';
 import { configFromArgv, splitCommand } from '../flags/config-command.ts';
 import type { FaultRecording } from './fault-recording.ts';
 
@@ -17,24 +20,26 @@ export const milliseconds = v.pipe(v.number(), v.minValue(0));
 export const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const text = v.pipe(v.string(), v.nonEmpty());
 
+export const faultsShape = v.array(v.pipe(text, v.transform(withLowerCaseFault)));
+
 /** The fault calls, timed from the start of the fault phase. */
 export const callsShape = v.array(
-  v.strictObject({
+  typedObject({
     atMs: milliseconds,
     tookMs: v.optional(milliseconds, 0),
-    f: text,
+    f: v.pipe(text, v.toLowerCase()),
     value: v.exactOptional(v.custom<Json>(() => true)),
   }),
 );
 
-const shape = v.strictObject({
+const shape = typedObject({
   format: v.literal(findingFormat),
   /** The violation, described as steps to reproduce it. */
   violation: text,
   /** Its kinds, as in `results.json`. */
   kinds: v.pipe(v.array(text), v.minLength(1)),
   /** The last day on which the test failed, such as 2027-03-12. */
-  failedOn: v.pipe(v.string(), v.isoDate()),
+  failedOn: v.string(),
   /** The command without faults and seed. Paths are relative to the parent of the findings directory. */
   test: v.pipe(v.string(), v.startsWith('faultline test ')),
   /** The seed of the first try. Later tries count up from it. */
@@ -44,12 +49,12 @@ const shape = v.strictObject({
   /** How often it reproduced when it was saved, if that was measured. */
   reproduced: v.exactOptional(
     v.pipe(
-      v.strictObject({ failures: nonNegativeInteger, runs: nonNegativeInteger }),
+      typedObject({ failures: nonNegativeInteger, runs: nonNegativeInteger }),
       v.check(({ failures, runs }) => failures <= runs, 'failures must not exceed runs'),
     ),
   ),
   nodes: v.array(text),
-  faults: v.array(text),
+  faults: faultsShape,
   /** How long operations run with these faults. */
   lengthMs: milliseconds,
   calls: callsShape,
@@ -58,12 +63,12 @@ const shape = v.strictObject({
 export type KeptFinding = v.InferOutput<typeof shape>;
 
 /** Throws UsageError that names the file and the member. */
-export function parseFinding(content: string, path: string): KeptFinding {
-  const json = jsonOf(content, path);
+export function parseFinding(json: unknown, path: string): KeptFinding {
   const format = Object(json).format as unknown;
   if (typeof format === 'number' && format > findingFormat)
     throw new UsageError(`${path}: has format ${format}, which needs a newer version of Faultline`);
-  return shaped(migrateFinding(json), shape, path);
+  const finding = shaped(migrateFinding(json), shape, path);
+  return { ...finding, failedOn: parseDay(finding.failedOn, `${path}: failedOn`) };
 }
 
 /** The test without its faults and seed. Throws UsageError. */

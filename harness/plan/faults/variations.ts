@@ -3,7 +3,6 @@
 
 import * as v from 'valibot';
 import { isAimedAt } from '../../../checkers/coverage/named-targets.ts';
-import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
@@ -16,13 +15,13 @@ import { script } from '../../generator/script.ts';
 import { sequence } from '../../generator/sources.ts';
 import { sleep } from '../../generator/timing.ts';
 import { awaitWriteCall } from '../../nemesis/await-write.ts';
-import { jsonOf } from '../config/json-text.ts';
+import { parseJsonc } from '../config/parse-jsonc.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
 import type { TestConfig } from '../config/test-config.ts';
 import { durationMs } from '../flags/duration.ts';
 import { parseSeed } from '../settings/value-types.ts';
-import { callValue } from './call-targets.ts';
-import { type RecordedCall, recordedBands } from './fault-recording.ts';
+import { callName, callValue } from './call-targets.ts';
+import { type RecordedCall } from './fault-recording.ts';
 import { simulatedWarmUpMs } from './simulated-timing.ts';
 
 /**
@@ -99,7 +98,7 @@ const callsShape = v.array(
 );
 
 function entriesOf(text: string): v.InferOutput<typeof callsShape> {
-  const parsed = v.safeParse(callsShape, jsonOf(text, '--fault-calls'));
+  const parsed = v.safeParse(callsShape, parseJsonc(text, '--fault-calls'));
   if (!parsed.success)
     throw new UsageError('--fault-calls: expected a list such as [[1200,"kill",["n1"]],[2500,"start"]]');
   return parsed.output;
@@ -112,7 +111,7 @@ export function firstFaultCallMs({ faultCalls = '[]' }: TestConfig): number {
 
 /** The names of the calls in `--fault-calls` that are due by this time. */
 export function faultCallsUntil(text: string, endMs: number): readonly string[] {
-  return entriesOf(text).flatMap(([atMs, f]) => (atMs <= endMs ? f : []));
+  return entriesOf(text).flatMap(([atMs, f]) => (atMs <= endMs ? f.toLowerCase() : []));
 }
 
 function parseFaultCalls(
@@ -120,20 +119,12 @@ function parseFaultCalls(
   { faults, summary, warmUpMs, overtimeMs = 0, stopOnCrash }: TestPlan,
 ): Pick<TestPlan, 'faultCalls' | 'schedule' | 'endsOnStall' | 'summary'> {
   const endMs = summary.timeLimitMs + (summary.addedWarmUpMs ?? 0);
-  const entries = entriesOf(text).map(([atMs, f, value]): [number, string, Json | undefined] => [
-    atMs,
-    f,
+  const cluster = { flag: '--fault-calls', faults, nodes: summary.nodes };
+  const entries = entriesOf(text).map(([atMs, typed, value]): [number, string, Json | undefined] => {
+    const f = callName(cluster, typed);
     // A call after the end is never made.
-    atMs > endMs + overtimeMs
-      ? value
-      : callValue({ flag: '--fault-calls', faults, nodes: summary.nodes }, f, value),
-  ]);
-  const known = recordedBands({ faults }).flatMap(({ from, to }) => [...from, ...to]);
-  const unknown = entries.find(([, f]) => f !== awaitWriteCall && !known.includes(callBegunBy(f) ?? f));
-  if (unknown !== undefined)
-    throw new UsageError(
-      `--fault-calls: no fault in --nemesis has the call "${unknown[1]}"; allowed: ${known.join(', ') || 'none'}`,
-    );
+    return [atMs, f, atMs > endMs + overtimeMs ? value : callValue(cluster, f, value)];
+  });
   // The list replaces the schedule, so it decides which of the named targets are hit.
   const targets = summary.targets?.filter((target) =>
     entries.some(([, , value]) => isAimedAt(target, value)),

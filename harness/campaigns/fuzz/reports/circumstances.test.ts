@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { refuseMisshapenGate } from '../../gate/gate-config.ts';
+import { parseGateConfig } from '../../gate/gate-config.ts';
 import { isAbout } from '../../runner/expected-violations.ts';
 import type { ExpectedViolation } from '../../runner/policy.ts';
 import { campaignOf, invalidTrial, plan } from '../campaign.fixture.ts';
@@ -60,5 +60,5 @@ it.each([
   [{ faults: [] }, 'faults is empty'],
   [{ faults: ['powr'] }, 'powr'],
 ])('refuses an entry with %j', (more, message) => {
-  expect(() => refuseMisshapenGate({ expectedViolations: [entry(more)] })).toThrow(message);
+  expect(() => parseGateConfig({ expectedViolations: [entry(more)] })).toThrow(message);
 });

@@ -25,6 +25,8 @@ export interface SearchedWorkload {
 }
 
 export interface StoreSearch {
+  /** The faults and targets that the user named, in Faultline's spelling. */
+  readonly nemesis?: readonly string[];
   /** The settings that every test gets, such as the system and its guarantees. */
   readonly fixed: Omit<SavedConfig, 'workload'>;
   readonly workloads: readonly SearchedWorkload[];

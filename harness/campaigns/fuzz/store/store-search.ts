@@ -7,6 +7,7 @@ import type { System } from '../../../core/system.ts';
 import { serverRoles } from '../../../core/system-roles.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
 import { stormFault } from '../../../facts/storm-conditions.ts';
+import { withSpelledTarget } from '../../../nemesis/fault-targets.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { resolveSettings, settingNames } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
@@ -37,9 +38,12 @@ export async function storeSearch(options: SearchOptions): Promise<StoreSearch> 
   }
 }
 
-async function plannedSearch(options: SearchOptions, onlySize?: number): Promise<StoreSearch> {
-  const entry = isSystemFile(options.system) ? undefined : entryNamed('--system', options.system, systems);
-  const system = entry?.make({}) ?? (await systemFromFile(options.system, options.environment));
+async function plannedSearch(given: SearchOptions, onlySize?: number): Promise<StoreSearch> {
+  const entry = isSystemFile(given.system) ? undefined : entryNamed('--system', given.system, systems);
+  const system = entry?.make({}) ?? (await systemFromFile(given.system, given.environment));
+  const roleNames = (system.roles ?? []).map(({ name }) => name);
+  const spelled = defined({ nemesis: given.nemesis?.map((each) => withSpelledTarget(each, roleNames)) });
+  const options = { ...given, ...spelled };
   const fixedNodes =
     options.nodes ?? system.roles?.flatMap((role) => role.nodes) ?? (entry?.nodes.max === 1 ? 1 : onlySize);
   const [smallest, ...largerSizes] = fixedNodes === undefined ? drawnSizes(options) : [];
@@ -48,6 +52,7 @@ async function plannedSearch(options: SearchOptions, onlySize?: number): Promise
   const search: StoreSearch = {
     fixed,
     workloads: [],
+    ...spelled,
     ...searchedFaults(system, options, nodeCount(nodes ?? 3)),
     ...defined({ nodes, maxOutageMs: options.maxOutageMs }),
     ...(smallest !== undefined && { largerSizes }),

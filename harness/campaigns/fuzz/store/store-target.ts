@@ -71,6 +71,7 @@ export async function storeTarget(
     ...prebuiltImage(example.system),
     ...defined({ variables: example.system.compose?.shardVariables }),
     space: spaceOf(search),
+    ...(search.nemesis && { nemesis: search.nemesis }),
     ...defined({ undrawnFaults: search.undrawnFaults }),
     countExtraTrials: async () =>
       (hasOpening(plan) ? maxOpeningTests(search) : 0) + (await keptTests(plan.corpus, search)).length,

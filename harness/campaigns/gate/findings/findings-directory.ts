@@ -1,10 +1,10 @@
 // The directory of a project's saved findings.
 
 import { existsSync } from 'node:fs';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { parseJson } from '../../../../checkers/json.ts';
 import { UsageError } from '../../../core/errors.ts';
+import { readJsonc } from '../../../plan/config/read-jsonc.ts';
 import { type KeptFinding, parseFinding } from '../../../plan/faults/saved-finding.ts';
 import { readTrial, type SavedTrial } from '../../fuzz/corpus.ts';
 import { directoriesFrom, findConfig, refuseAmongResults } from '../load-config.ts';
@@ -48,12 +48,12 @@ export async function readFindings(directory: string): Promise<readonly NamedFin
   return Promise.all(
     files.map(async (file) => {
       const path = join(directory, file);
-      const text = await readFile(path, 'utf8');
-      const isTrial = Object(parseJson(text)).trial !== undefined;
+      const json = await readJsonc(path);
+      const isTrial = Object(json).trial !== undefined;
       return {
         name: basename(file, extname(file)),
         path,
-        finding: isTrial ? await readTrial(path) : parseFinding(text, path),
+        finding: isTrial ? await readTrial(path) : parseFinding(json, path),
       };
     }),
   );
