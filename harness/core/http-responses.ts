@@ -22,12 +22,6 @@ subscribe('undici:request:headers', (message) => {
   if (responses !== undefined) responses.lastStatus = response.statusCode;
 });
 
-/** For a `fetch` that does not use undici. */
-export function noteHttpStatus(status: number): void {
-  const responses = ofCall.getStore();
-  if (responses !== undefined) responses.lastStatus = status;
-}
-
 /** Outcomes are public, and programs compare them whole, so the status is kept beside them. */
 const ofOutcome = new WeakMap<object, number>();
 

@@ -1,12 +1,15 @@
 // Sums up what a property has read from the network. If that changes between two tries, the system is still at work.
 
 import { createHash } from 'node:crypto';
+import { channel } from 'node:diagnostics_channel';
 import { Socket } from 'node:net';
-import { receivedBytes } from '../../../harness/core/received-bytes.ts';
 
 /** HTTP headers, dates, long numbers and tokens. They differ between two replies even if nothing has happened. */
 const volatile =
   /HTTP\/1\.[01] \d{3}[^\r\n]*\r\n(?:[^\r\n]+\r\n)*\r\n|\d{4}-\d\d-\d\d[T ][\d:.]+|\d{10,}(?:\.\d+)?|\b[\da-f][\da-f-]{15,}/g;
+
+/** Carries each chunk of data that a client reads from the network. */
+const receivedBytes = channel('faultline:received-bytes');
 
 /** Those that are recording. */
 const recorders = new Set<ReceivedData>();

@@ -1,6 +1,11 @@
 // A `Response` that keeps its body in a list of buffers. A stream, which costs more than the rest of a request, is made only on demand.
 
-import { headerOf, type ResponseHead } from './response-parser.ts';
+export interface ResponseHead {
+  readonly status: number;
+  readonly statusText: string;
+  /** By name in lower case. */
+  readonly headers: Readonly<Record<string, string | string[] | undefined>>;
+}
 
 const decoder = new TextDecoder();
 
@@ -78,7 +83,11 @@ export class BufferedResponse {
   }
 
   get headers(): Headers {
-    this.#headers ??= new Headers([...this.#head.headers]);
+    this.#headers ??= new Headers(
+      Object.entries(this.#head.headers).flatMap(([name, values = []]) =>
+        [values].flat().map((value): [string, string] => [name, value]),
+      ),
+    );
     return this.#headers;
   }
 
@@ -133,7 +142,7 @@ export class BufferedResponse {
   }
 
   #compression(): 'gzip' | 'deflate' | undefined {
-    const coding = headerOf(this.#head, 'content-encoding')?.toLowerCase();
+    const coding = this.#head.headers['content-encoding']?.toString().toLowerCase();
     return coding === 'gzip' || coding === 'deflate' ? coding : undefined;
   }
 

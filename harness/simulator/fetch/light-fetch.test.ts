@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { Agent, getGlobalDispatcher, setGlobalDispatcher } from 'undici';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -171,6 +172,8 @@ describe('lightFetch', () => {
     const { url, requests, sockets } = await serve(ok('1'), '', ok('3'));
     const light = lightFetch(fetch);
     await light(url);
+    // A connection becomes free in the next turn of the event loop.
+    await setImmediate();
     const controller = new AbortController();
     const late = light(url, { signal: controller.signal });
     await expect.poll(() => requests.length).toBe(2);

@@ -1,26 +1,26 @@
-// A lightweight `fetch` for simulated clients, where a test's duration depends only on CPU time. Node's implementation
-// accounts for a third of that for a small store. This one handles plain HTTP requests, and delegates all others.
+// A lightweight `fetch` for simulated clients, where a test's duration depends only on CPU time. With Node's own, whose streams cost
+// more than the request, a test of a small store takes about 1.3 times as much. This one passes plain HTTP requests straight to undici, and
+// delegates all others.
 
-import { noteHttpStatus } from '../../core/http-responses.ts';
+import { Agent } from 'undici';
 import { BufferedResponse } from './buffered-response.ts';
-import { ConnectionPool } from './connection-pool.ts';
 import { plainRequest } from './plain-request.ts';
-import { headerOf } from './response-parser.ts';
+import { sendRequest } from './send-request.ts';
 
 /** Where `setGlobalDispatcher` of undici puts the settings of all requests. */
 const dispatcher = Symbol.for('undici.globalDispatcher.1');
 const redirections = [301, 302, 303, 307, 308];
 
 export function lightFetch(nodeFetch: typeof fetch): typeof fetch {
-  const pool = new ConnectionPool();
+  // Only the caller's signal limits the time.
+  const agent = new Agent({ connectTimeout: 0, headersTimeout: 0, bodyTimeout: 0 });
   const defaultDispatcher: unknown = Reflect.get(globalThis, dispatcher);
   return async (input, init = {}) => {
     const hasSettings = Reflect.get(globalThis, dispatcher) !== defaultDispatcher;
     const request = hasSettings || init === null ? undefined : plainRequest(input, init);
     if (request === undefined) return nodeFetch(input, init);
-    const { head, body } = await pool.send(request, init.signal);
-    noteHttpStatus(head.status);
-    const location = redirections.includes(head.status) ? headerOf(head, 'location') : undefined;
+    const { head, body } = await sendRequest(agent, request, init.signal);
+    const location = redirections.includes(head.status) ? head.headers['location']?.toString() : undefined;
     const { url } = request;
     if (location === undefined) return new BufferedResponse(url.href.split('#')[0] ?? '', head, body);
     body.cancel();

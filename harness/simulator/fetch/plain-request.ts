@@ -1,8 +1,10 @@
-// The arguments of `fetch` as the bytes of a request, with the headers that Node.js adds. Pure.
+// The arguments of `fetch` as a request for undici, with the headers that Node.js adds. Pure.
 
 export interface PlainRequest {
   readonly url: URL;
-  readonly bytes: Buffer;
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | Uint8Array | null;
 }
 
 const options = new Set(['method', 'headers', 'body', 'signal']);
@@ -32,22 +34,20 @@ export function plainRequest(input: unknown, init: RequestInit): PlainRequest | 
   if (url === undefined || !hasPlainBody || !methods.has(method)) return undefined;
   if (!isObject(init) || !isObject(headers) || Object.keys(init).some((name) => !options.has(name)))
     return undefined;
-  let head = `${method} ${url.pathname}${url.search} HTTP/1.1\r\nhost: ${url.host}\r\nconnection: keep-alive\r\n`;
   const given = new Set<string>();
+  const sent: Record<string, string> = {};
   for (const [name, value] of Object.entries(headers)) {
     const lowerCase = name.toLowerCase();
     const isPlain = /^[\w-]+$/.test(name) && typeof value === 'string' && /^[ -~]*$/.test(value);
     if (!isPlain || given.has(lowerCase) || specialHeader.test(lowerCase)) return undefined;
     given.add(lowerCase);
-    head += `${name}: ${value.trim()}\r\n`;
+    sent[name] = value.trim();
   }
   if (typeof body === 'string' && !given.has('content-type'))
-    head += 'content-type: text/plain;charset=UTF-8\r\n';
-  for (const [name, value] of Object.entries(defaultHeaders))
-    if (!given.has(name)) head += `${name}: ${value}\r\n`;
-  const content = typeof body === 'string' ? Buffer.from(body) : (body ?? Buffer.alloc(0));
-  if (content.length > 0 || method.startsWith('P')) head += `content-length: ${content.length}\r\n`;
-  return { url, bytes: Buffer.concat([Buffer.from(`${head}\r\n`), content]) };
+    sent['content-type'] = 'text/plain;charset=UTF-8';
+  for (const [name, value] of Object.entries(defaultHeaders)) if (!given.has(name)) sent[name] = value;
+  // The caller may change its bytes before they are sent.
+  return { url, method, headers: sent, body: body instanceof Uint8Array ? Buffer.from(body) : body };
 }
 
 function httpAddress(input: unknown): URL | undefined {
