@@ -6,7 +6,7 @@ const parse = (config: object) => parseGateConfig(config as ConfigFile);
 it('reads fields and names in capitals, and a date with one reading', () => {
   const config = parse({
     Tests: { Quick: { WORKLOAD: ['REGISTER', 'Set'], environment: 'SIM', nemesis: [['KILL'], ['Pause']] } },
-    fuzz: { system: 'Redis', workload: 'REGISTER,SET', allow: ['g1c'] },
+    fuzz: { system: ' Redis ', workload: 'REGISTER,SET', allow: ['g1c'] },
     requiredFaults: ['KILL'],
     expectedViolations: [{ test: 'QUICK', kind: 'STALE-READ', reason: 'Known', until: '31 Dec 2027' }],
   });

@@ -67,5 +67,5 @@ export function withKnownNames<Given>(
 
 function respelled(value: unknown, spelling: Spelling): unknown {
   if (Array.isArray(value)) return value.map((each) => respelled(each, spelling));
-  return typeof value === 'string' ? spelling(value) : value;
+  return typeof value === 'string' ? spelling(value.trim()) : value;
 }

@@ -1,5 +1,6 @@
 // Turns one TypeScript file into JavaScript, with the copy of the compiler that the build puts into the package.
-// Node.js itself only strips types, so it cannot run enums, parameter properties or decorators.
+// Node.js itself only strips types, so it cannot run enums, parameter properties or decorators. The lighter loaders (amaro, oxc, sucrase
+// and jiti) reject standard decorators or run them wrongly, and tsx needs a native binary, which cannot be bundled.
 
 import { createRequire } from 'node:module';
 import type TypeScript from 'typescript-6';
