@@ -2,7 +2,6 @@
 // does not depend on the machine's speed. Pure.
 
 import { durationText } from '../../../checkers/time-text.ts';
-import { nanosPerSecond } from '../../core/time/clock.ts';
 
 /** Without a budget, a gate's campaign may take this many times its time. */
 const maxFactor = 3;
@@ -71,5 +70,5 @@ export class CampaignClock {
 }
 
 function wholeSeconds(ms: number): string {
-  return durationText(Math.ceil(ms / 1_000) * nanosPerSecond);
+  return durationText(Math.ceil(ms / 1_000) * 1e9);
 }

@@ -1,4 +1,4 @@
-// Parses JSON that people type, which may have comments and trailing commas. Pure.
+// Parses JSON that people type, which may have comments and trailing commas.
 
 import { getNodeValue, type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
 import { quoted } from '../../../checkers/json-errors.ts';
