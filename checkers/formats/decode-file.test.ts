@@ -1,5 +1,6 @@
 import { Buffer } from 'node:buffer';
-import { gzipSync } from 'node:zlib';
+import { setImmediate } from 'node:timers/promises';
+import { constants, gunzipSync, gzipSync, zstdCompressSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { isQuick } from '../sample-size.fixture.ts';
 import { FileDecoder } from './decode-file.ts';
@@ -38,7 +39,8 @@ describe.each(Object.entries(samples))('a file in the format %s', (format, text)
     ['gzip padded with zeros', Buffer.concat([gzipSync(text), Buffer.alloc(700)])],
     ['UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
     ['UTF-16, the high byte first', utf16be(text)],
-    ['UTF-16 without a byte order mark', Buffer.from(text, 'utf16le')],
+    ['lines that end with CR', Buffer.from(`# a comment\n${text}`.replaceAll('\n', '\r'))],
+    ['lines that end with CRLF', Buffer.from(text.replaceAll('\n', '\r\n'))],
     ['UTF-16 in gzip', gzipSync(Buffer.from(`\ufeff${text}`, 'utf16le'))],
   ])('is read from %s', async (_, bytes) => {
     const plain = await readHistory([Buffer.from(text)], 'h');
@@ -59,6 +61,18 @@ describe('a gzip file', () => {
     expect(notes).toContain('the file is truncated; only the part that remains is checked');
     expect(history.length).toBeGreaterThan(1_000);
     expect(history.length).toBeLessThan(4_000);
+  });
+
+  it.each([100, 5_000, 100_000])('that is cut off loses no text, in chunks of %i bytes', async (size) => {
+    for (let length = 500; length < packed.length; length += 4_999) {
+      const cut = packed.subarray(0, length);
+      const parts: Uint8Array[] = [];
+      for await (const part of new FileDecoder('h').decode(pieces(cut, size))) {
+        parts.push(part);
+        await setImmediate();
+      }
+      expect(Buffer.concat(parts).length).toBe(gunzipSync(cut, { finishFlush: constants.Z_SYNC_FLUSH }).length);
+    }
   });
 
   it('that ends before its checksum gives a partial history', async () => {
@@ -90,22 +104,30 @@ describe('a gzip file', () => {
 });
 
 it.each([
-  ['compressed with zstd; decompress it with zstd -d', [0x28, 0xb5, 0x2f, 0xfd, 1]],
-  ['a ZIP archive or a spreadsheet workbook; extract it, or save the sheet as CSV', [0x50, 0x4b, 3, 4]],
-  ['a tar archive; extract it with tar xf', [...Buffer.from(`a${'\0'.repeat(256)}ustar\0`)]],
-  ['corrupt UTF-16 text; save it as UTF-8', [0xff, 0xfe, 0, 0xdc, 65, 0]],
-])('rejects a file that is %s', async (message, bytes) => {
-  const read = readHistory([Uint8Array.from(bytes)], 'h');
+  ['zstd', zstdCompressSync(jsonl)],
+  ['a ZIP archive', Buffer.of(0x50, 0x4b, 3, 4, 20, 0)],
+  ['a tar archive', Buffer.from(`history.edn${'\0'.repeat(246)}ustar\0`)],
+  ['damaged UTF-16', Buffer.of(0xff, 0xfe, 0, 0xdc, 65, 0)],
+  ['UTF-16 without a byte order mark', Buffer.from(jsonl, 'utf16le')],
+  ['UTF-32', Buffer.of(0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0)],
+  ...Object.entries(samples).map(([name, text]) => [`${name} in Latin-1`, Buffer.from(text, 'latin1')] as const),
+])('has one message for %s', async (_, bytes) => {
+  const read = readHistory([bytes], 'h');
   await expect(read).rejects.toThrow(HistoryFileError);
-  await expect(read).rejects.toThrow(`h: is ${message}`);
+  await expect(read).rejects.toThrow(/^h[:\d]* cannot be read as text; save it as UTF-8/);
 });
 
-it('rejects a binary file as such', async () => {
-  const program = Uint8Array.from([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0]);
-  await expect(readHistory([program], 'h')).rejects.toThrow(
-    'h:1: this is a binary file; expected a text history',
-  );
-});
+it.skipIf(isQuick).each(['[{"a":1', '{"a":1', '{\n"a":1'])(
+  'stops reading an endless text that begins with %j at 512 MB',
+  async (start) => {
+    const spaces = Buffer.alloc(2 ** 24, ' ');
+    function* endless(): Generator<Uint8Array> {
+      yield Buffer.from(start);
+      for (;;) yield spaces;
+    }
+    await expect(readHistory(endless(), 'h')).rejects.toThrow('h: larger than 512 MB');
+  },
+);
 
 it('names the place of zero bytes after text', async () => {
   const text = '{"type":"invoke","process":0,"f":"read"}\n\0\0\0\0';

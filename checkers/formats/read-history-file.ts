@@ -10,13 +10,12 @@ import { bare } from '../json-errors.ts';
 import { openFile } from '../open-file.ts';
 import { Reading } from '../readings/reading.ts';
 import { FileDecoder } from './decode-file.ts';
-import { LineEnds } from './line-ends.ts';
 import { EdnLines } from './lines/edn-lines.ts';
 import { JsonLines } from './lines/json-lines.ts';
 import { LogLines } from './lines/log-lines.ts';
 import { type LineFormat, OperationLines } from './lines/operation-lines.ts';
 import { readJsonItems } from './readers/read-json-items.ts';
-import { textOfBytes } from './readers/text-of-bytes.ts';
+import { requireStringSize, textOfBytes } from './readers/text-of-bytes.ts';
 import { Mapping } from './records/map-records.ts';
 import { formatToMap, readMappedLines, readMappedTable } from './records/map-text.ts';
 import { type FormatName, formatOf, leadingComments, maxDetectionBytes, titleOf } from './registry.ts';
@@ -35,6 +34,7 @@ const MEMORY_CHECK_THRESHOLD_BYTES = 2 ** 28;
 /** Estimated memory still needed per byte read so far: checking 3 GB of text takes up to 5.6 GB. */
 const GROWTH_PER_BYTE = 0.5;
 
+const lineFeed = 10;
 const chunkBytes = 1024 * 1024;
 /** Estimated heap use of the parsed values for each byte of a chunk. */
 const HEAP_PER_BYTE = 4;
@@ -137,8 +137,7 @@ function finishTruncated(source: Source): LoadedHistory {
 /** Parses a history from text. `name` is the file name for messages. Throws a HistoryFileError. */
 export function parseHistory(text: string, name: string, options: ReadOptions = {}): LoadedHistory {
   const source = new Source(name, options);
-  const lineEnds = new LineEnds();
-  for (const chunk of [lineEnds.convert(Buffer.from(text)), ...lineEnds.end()]) source.push(chunk);
+  source.push(Buffer.from(text));
   return checkable(source.end(), name, options);
 }
 
@@ -223,7 +222,10 @@ class Source {
       }
       this.#append(chunk);
       this.#format ??= this.#detectFormat(this.#bufferedBytes >= maxDetectionBytes);
-      if (this.#format !== undefined && isLineFormat(this.#format)) this.#openLines(this.#format);
+      // Only a table's fast path needs no string.
+      if (this.#format !== 'csv') requireStringSize(this.#bufferedBytes);
+      if (this.#format === undefined || !isLineFormat(this.#format)) return;
+      if (chunk.includes(lineFeed) && !hasCrLines(this.#beginning())) this.#openLines(this.#format);
     });
   }
 
@@ -243,10 +245,16 @@ class Source {
   }
 
   #takeBuffered(): Buffer {
-    const held = this.#buffer.subarray(0, this.#bufferedBytes);
+    const isConverted = this.#format !== 'csv' && hasCrLines(this.#beginning());
+    const asRead = this.#buffer.subarray(0, this.#bufferedBytes);
+    const held = isConverted ? Buffer.from(withLineFeeds(asRead.toString('latin1')), 'latin1') : asRead;
     this.#buffer = Buffer.alloc(0);
     if (!this.#isStrict && this.#format !== 'csv' && this.#format !== 'text') blankComments(held);
     return held;
+  }
+
+  #beginning(): string {
+    return this.#buffer.toString('utf8', 0, Math.min(this.#bufferedBytes, maxDetectionBytes));
   }
 
   #openLines(format: LineFormatName): OperationLines {
@@ -319,10 +327,19 @@ class Source {
   }
 
   #detectFormat(isWholeFile: boolean): FormatName | undefined {
-    const beginning = this.#buffer.toString('utf8', 0, Math.min(this.#bufferedBytes, maxDetectionBytes));
+    const beginning = withLineFeeds(this.#beginning());
     const format = formatOf(beginning, isWholeFile);
     return this.#map === undefined || format === undefined ? format : formatToMap(beginning, format);
   }
+}
+
+/** Such a file is not streamed, because the readers of lines look only for LF. */
+function hasCrLines(beginning: string): boolean {
+  return /^[^\r\n]*\r[^\n]/.test(beginning);
+}
+
+function withLineFeeds(text: string): string {
+  return text.replaceAll(/\r(?!\n)/g, '\n');
 }
 
 /** Replaces leading comments with spaces, so that the lines keep their numbers. */

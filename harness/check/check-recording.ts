@@ -24,9 +24,13 @@ export async function checkRecording(
 
 async function checkPath(path: string, options: CheckFileOptions, listener: CheckListener): Promise<TestRun> {
   if (!(await isRunDirectory(path))) {
-    const file = historyOfJepsen(path);
-    if (file?.endsWith('.jepsen') === false) listener.note(`is a Jepsen store directory; checking ${file}`);
-    return checkHistoryFile(file ?? path, options, listener);
+    const file = historyOfJepsen(path) ?? path;
+    if (/\.jepsen(?:\.gz)?$/.test(file)) {
+      const fix = 'pass the history.edn that Jepsen writes to the same directory when a test ends';
+      throw new UsageError(`${file}: is in Jepsen's binary format, which Faultline cannot read; ${fix}`);
+    }
+    if (file !== path) listener.note(`is a Jepsen store directory; checking ${file}`);
+    return checkHistoryFile(file, options, listener);
   }
   const { read, initial, nilReads, map, assume } = options;
   const flag =

@@ -224,7 +224,7 @@ describe('the packed package', () => {
     const { dependencies } = JSON.parse(await readInstalled('package.json'));
     const licenses = await readInstalled('dist/bundle/LICENSES.txt');
     const isBundled = (name: string) => new RegExp(`^${name}: `, 'm').test(licenses);
-    const bundled = ['dockerode', 'execa', 'fflate', 'tar', 'undici', 'valibot', 'yargs'];
+    const bundled = ['csv-parse', 'dockerode', 'execa', 'fflate', 'tar', 'undici', 'valibot', 'yargs'];
     expect(bundled.filter(isBundled)).toEqual(bundled);
     expect(Object.keys(dependencies).filter(isBundled)).toEqual([]);
   });

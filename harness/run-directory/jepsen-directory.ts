@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The most detailed format comes first. The binary `test.jepsen` is found only so that the reader can say what to pass instead. */
+/** The most detailed format comes first. The binary `test.jepsen` is found only so that `check` can say what to pass instead. */
 const names = ['history.edn', 'history.txt', 'jepsen.log', 'test.jepsen'].flatMap((name) => [
   name,
   `${name}.gz`,

@@ -3,6 +3,7 @@
 import { type Buffer, isUtf8 } from 'node:buffer';
 import { FormatError } from '../../history/history-file-error.ts';
 import { bare } from '../../json-errors.ts';
+import { notText } from '../readers/text-of-bytes.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { KnownPrefix } from './known-prefix.ts';
 import { FALLBACK, LineReader } from './line-reader.ts';
@@ -60,7 +61,7 @@ export class LogLines implements LineFormat {
     const op = this.#opIn(text);
     if (op !== undefined) {
       // Invalid UTF-8 is an error only in a line with an op.
-      if (!this.#isValidUtf8) throw new FormatError(`invalid UTF-8; expected ${allowed}`, { line });
+      if (!this.#isValidUtf8) throw new FormatError(notText, { line });
       this.#add(op, text, line);
     } else if (!this.#isPartOfOtherMessage(prefixOfOp(text)) && prefixOfOp(text) !== undefined)
       throw new FormatError(`found ${bare(text)}; expected ${allowed}`, { line });

@@ -1,7 +1,7 @@
 // Streams files of any size that have one op per line. Typical lines are read without allocating an object.
 
 import { Buffer, isUtf8 } from 'node:buffer';
-import { textOfBytes } from '../readers/text-of-bytes.ts';
+import { requireStringSize, textOfBytes } from '../readers/text-of-bytes.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { FALLBACK } from './line-reader.ts';
 
@@ -30,6 +30,7 @@ export class OperationLines {
   #line = 1;
   /** The start of the unfinished line, or everything since the first line that is not self-contained. */
   #buffered: Uint8Array[] = [];
+  #bufferedBytes = 0;
   #isMultiline = false;
 
   constructor(history: ImportedHistory, format: LineFormat) {
@@ -42,20 +43,31 @@ export class OperationLines {
     const first = this.#buffered.length === 0 ? 0 : chunk.indexOf(newline) + 1;
     const end = this.#isMultiline ? 0 : chunk.lastIndexOf(newline) + 1;
     if (end > 0) {
-      if (first > 0) this.#read(Buffer.concat([...this.#buffered.splice(0), chunk.subarray(0, first)]));
+      if (first > 0) this.#read(this.#takeBuffered(chunk.subarray(0, first)));
       this.#read(Buffer.from(chunk.buffer, chunk.byteOffset + first, end - first));
     }
-    if (end < chunk.length) this.#buffered.push(Uint8Array.from(chunk.subarray(end)));
+    if (end < chunk.length) this.#hold(chunk.subarray(end));
   }
 
   end(): void {
-    this.#format.readRest(this.#textOf(Buffer.concat(this.#buffered.splice(0))), this.#line);
+    this.#format.readRest(this.#textOf(this.#takeBuffered()), this.#line);
+  }
+
+  #hold(bytes: Uint8Array): void {
+    this.#bufferedBytes += bytes.length;
+    requireStringSize(this.#bufferedBytes);
+    this.#buffered.push(Buffer.from(bytes));
+  }
+
+  #takeBuffered(...more: readonly Uint8Array[]): Buffer {
+    this.#bufferedBytes = 0;
+    return Buffer.concat([...this.#buffered.splice(0), ...more]);
   }
 
   /** `bytes` are complete lines. */
   #read(bytes: Buffer): void {
     if (this.#isMultiline) {
-      this.#buffered.push(Uint8Array.from(bytes));
+      this.#hold(bytes);
       return;
     }
     const { history } = this;
@@ -75,7 +87,7 @@ export class OperationLines {
         if (this.#readLine(bytes.subarray(start, end))) start = end + 1;
         else {
           this.#isMultiline = true;
-          this.#buffered.push(Uint8Array.from(bytes.subarray(start)));
+          this.#hold(bytes.subarray(start));
           return;
         }
       }

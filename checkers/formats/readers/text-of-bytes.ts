@@ -3,30 +3,41 @@
 import { type Buffer, constants, isUtf8 } from 'node:buffer';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 
+/** The one message for bytes that cannot be decoded. */
+export const notText =
+  'cannot be read as text; save it as UTF-8 (a workbook as CSV), or unpack it if it is an archive other than gzip';
+
 /**
  * Throws a FormatError if the bytes are not UTF-8. A truncated last character is dropped. The bytes begin on
  * `line`.
  */
 export function textOfBytes(bytes: Buffer, line = 1): string {
-  requireStringSize(bytes);
   // A byte order mark can only be at the beginning.
   if (line > 1 && isUtf8(bytes)) return bytes.toString();
+  return decode(bytes, line, { stream: true });
+}
+
+/** Like {@link textOfBytes}, for a format whose reader would not notice a truncated last character. */
+export function wholeText(bytes: Buffer): string {
+  return decode(bytes, 1, { stream: false });
+}
+
+function decode(bytes: Buffer, line: number, options: { readonly stream: boolean }): string {
+  requireStringSize(bytes.length);
   try {
-    const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: line > 1 });
-    return decoder.decode(bytes, { stream: true });
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: line > 1 }).decode(bytes, options);
   } catch {
-    const place = { line: line + countValidUtf8Lines(bytes), column: 1 };
-    throw new FormatError('invalid UTF-8; save the file as UTF-8', place);
+    throw new FormatError(notText, { line: line + countValidUtf8Lines(bytes), column: 1 });
   }
 }
 
-/** Throws a FormatError if the bytes do not fit in a string. */
-export function requireStringSize(bytes: Buffer): void {
-  if (bytes.length > constants.MAX_STRING_LENGTH)
+/** Throws a FormatError if this many bytes do not fit in a string. */
+export function requireStringSize(length: number): void {
+  if (length > constants.MAX_STRING_LENGTH)
     throw new FormatError('larger than 512 MB; a file this large must have one JSON or EDN op per line');
 }
 
-export function countValidUtf8Lines(bytes: Buffer): number {
+function countValidUtf8Lines(bytes: Buffer): number {
   let start = 0;
   for (let lines = 0; ; lines++) {
     const end = bytes.indexOf(10, start);

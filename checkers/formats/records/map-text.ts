@@ -1,11 +1,12 @@
 // Passes the rows of any table, or the lines of any log, to the function of `--map`.
 
 import { FormatError } from '../../history/history-file-error.ts';
+import { wholeText } from '../readers/text-of-bytes.ts';
 import type { FormatName } from '../registry.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
-import { dataRows, firstSeparator, textOf } from '../table/read-table.ts';
+import { dataRows, firstSeparator } from '../table/read-table.ts';
 import { layoutOf } from '../table/table-layout.ts';
-import { type Row, rowsOf } from '../table/table-rows.ts';
+import { firstRows, type Row } from '../table/table-rows.ts';
 import type { Mapping } from './map-records.ts';
 import { applyTableRules, type MappedRecord } from './mapped-cells.ts';
 
@@ -29,7 +30,7 @@ export function formatToMap(beginning: string, detected: FormatName): FormatName
 /** Throws a FormatError or a HistoryFileError. */
 export function readMappedLines(bytes: Buffer, history: ImportedHistory): void {
   const mapping = mappingOf(history);
-  const records = linesOf(textOf(bytes, history.notes)).flatMap((text, at) => {
+  const records = linesOf(wholeText(bytes)).flatMap((text, at) => {
     if (text.trim() === '') return [];
     const line = at + 1;
     return mapping.apply(new Map([['line', text]]), { line, column: 1 }).map((fields) => ({ line, fields }));
@@ -40,8 +41,8 @@ export function readMappedLines(bytes: Buffer, history: ImportedHistory): void {
 /** Throws a FormatError or a HistoryFileError. */
 export function readMappedTable(bytes: Buffer, history: ImportedHistory): void {
   const mapping = mappingOf(history);
-  const text = textOf(bytes, history.notes);
-  const table = findTable(text) ?? tableFrom(firstRows(text, firstSeparator(text)), firstSeparator(text));
+  const text = wholeText(bytes);
+  const table = findTable(text) ?? tableFrom(sampleOf(text, firstSeparator(text)), firstSeparator(text));
   const { header, separator } = table;
   // Without a header, it may as well be a log with a comma in every line.
   const lines = header.line === 0 ? linesOf(text) : undefined;
@@ -49,7 +50,7 @@ export function readMappedTable(bytes: Buffer, history: ImportedHistory): void {
   history.ignored.add(
     'record',
     'above the header',
-    firstRows(text, separator).filter(({ line }) => line < header.line).length,
+    sampleOf(text, separator).filter(({ line }) => line < header.line).length,
   );
   const names = header.cells.map((name, at) =>
     header.cells.includes(name, at + 1) ? `${name} (column ${at + 1})` : name,
@@ -79,7 +80,7 @@ function findTable(text: string): Table | undefined {
   const known = layoutOf(text);
   if (known !== undefined) return known;
   for (const separator of new Set([firstSeparator(text), ',', ';', '\t', '|'])) {
-    const rows = firstRows(text, separator);
+    const rows = sampleOf(text, separator);
     const start = rows.findIndex(({ cells }) => cells.length > 1 && cells[0] !== 'sep=');
     if (start === -1 || start > maxTitleRows) continue;
     const table = tableFrom(rows.slice(start), separator);
@@ -109,13 +110,6 @@ function isData({ cells }: Row, others: readonly Row[]): boolean {
   );
 }
 
-function firstRows(text: string, separator: string): Row[] {
-  const rows: Row[] = [];
-  try {
-    for (const row of rowsOf(text, separator)) if (rows.push(row) === sampledRows) break;
-  } catch (error) {
-    // The text may not be a table, or may be cut off.
-    if (!(error instanceof FormatError)) throw error;
-  }
-  return rows;
+function sampleOf(text: string, separator: string): Row[] {
+  return firstRows(text, separator, sampledRows);
 }

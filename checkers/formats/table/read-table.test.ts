@@ -1,10 +1,9 @@
-import { Buffer } from 'node:buffer';
 import { describe, expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
 import { check } from '../../linearizability/check.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
 import { withKnownFields } from '../fields/known-fields.ts';
-import { HistoryFileError, parseHistory, readHistory } from '../read-history-file.ts';
+import { HistoryFileError, parseHistory } from '../read-history-file.ts';
 
 /** Each op in short: type, process, function, key, value, and time in nanoseconds. */
 function opsOf(...lines: string[]): string[] {
@@ -276,13 +275,6 @@ describe('a table is read in the forms in which people and tools save it', () =>
     expect(values).not.toContainEqual([1, 'timed out']);
   });
 
-  it('in Windows-1252, with a note', async () => {
-    const text = 'f,key,value,start_ms,end_ms\nwrite,x,é,1,2\nread,x,é,3,4\n';
-    const { history, notes } = await readHistory([Buffer.from(text, 'latin1')], 'h');
-    expect(history.op(3).value).toBe('é');
-    expect(notes).toEqual([expect.stringMatching(/^line 2 is not UTF-8 and is read as Windows-1252/)]);
-  });
-
   it('with other columns, which are counted', () => {
     const lines = [`${header},node,took`, `${rows[0]},n1,5`, `${rows[1]},n2,5`];
     expect(opsOf(...lines)).toEqual(clean);
@@ -361,6 +353,8 @@ describe('a table is rejected with the line of the error', () => {
     [[head, '', '1,read,x,5,1,soon'], 'h:3: end_ms is soon; expected a number such as 12.5, or a timestamp'],
     [[head, '1,read,x,5,2,1'], 'h:2: end_ms is before start_ms'],
     [[head, '1,read,x,"5,1,2'], 'h:2: unterminated quote'],
+    [[head, '# one, "two', '1,read,x,"5"6,1,2'], 'h:3: text after a closing quote'],
+    [[head, '1,write,x,"a\r\nb",1,2', '# note', '1,read,x,"a\nb",1'], 'h:5: 5 cells'],
     [
       [head, '1,read,x,5,01/02/2024 10:00,01/02/2024 10:01'],
       'h:2: start_ms is 01/02/2024 10:00, where day and month are ambiguous',

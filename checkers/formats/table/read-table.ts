@@ -9,7 +9,7 @@ import { keyText } from '../../history/key-text.ts';
 import type { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
-import { countValidUtf8Lines, requireStringSize } from '../readers/text-of-bytes.ts';
+import { wholeText } from '../readers/text-of-bytes.ts';
 import { mapAdvice } from '../records/map-records.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { marks } from '../rules/imported-operation.ts';
@@ -23,7 +23,7 @@ import { callsOf, type TableCall, valuesOf, withAllFields } from './table-calls.
 import type { TimeColumn } from './table-columns.ts';
 import { checkExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
-import { type Row, rowsOf } from './table-rows.ts';
+import { firstRows, type Row, rowsOf } from './table-rows.ts';
 import { likelyUnit, TimeReader } from './table-times.ts';
 import { fieldValue, isPlaceholder } from './table-values.ts';
 
@@ -49,7 +49,7 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
     addCalls(scanned, history);
     return;
   }
-  const text = textOf(file.bytes, notes);
+  const text = wholeText(file.bytes);
   const layout = layoutOf(text);
   if (layout === undefined) throw missingHeaderError(text);
   const rows = withMeantSpaces(dataRows(text, layout, history.ignored), layout, reading);
@@ -87,25 +87,8 @@ export function addWholeCalls(
   addCalls(columnsOfCalls(calls, values, columns, times, history), history);
 }
 
-/** Spreadsheets save text in UTF-8 or in the code page of their system. */
-export function textOf(bytes: Buffer, notes: string[]): string {
-  requireStringSize(bytes);
-  const text = new TextDecoder().decode(bytes);
-  if (isUtf8(bytes)) return text;
-  const line = countValidUtf8Lines(bytes) + 1;
-  // Text in a code page rarely contains valid UTF-8 sequences, so a mixture of both means damage.
-  if (/[^\p{ASCII}\ufffd]/u.test(text)) {
-    const message = 'a mix of valid and invalid UTF-8; save the file as UTF-8';
-    throw new FormatError(message, { line });
-  }
-  notes.push(
-    `line ${line} is not UTF-8 and is read as Windows-1252; equal values stay equal, but letters may look different`,
-  );
-  return new TextDecoder('windows-1252').decode(bytes);
-}
-
 function missingHeaderError(text: string): FormatError {
-  const [first] = rowsOf(text, firstSeparator(text));
+  const [first] = firstRows(text, firstSeparator(text), 1);
   const found = first === undefined ? 'nothing' : `the columns ${bare(first.cells.join(', '))}`;
   return new FormatError(`found ${found}; expected ${expectedColumns}; rename the columns, ${mapAdvice}`, {
     line: first?.line ?? 1,
@@ -120,9 +103,9 @@ export function dataRows(
 ): Row[] {
   const columns = header.cells.length;
   requireHeapSpace(linesIn(text) * bytesPerRow);
-  const isWhole = (cells: readonly string[]): boolean =>
+  const isWhole = ({ cells }: Row): boolean =>
     cells.length >= columns && cells.some((cell) => /^\d/.test(cell));
-  const whole = [...rowsOf(text, separator, isWhole)].filter(
+  const whole = rowsOf(text, separator, isWhole).filter(
     (row) => row.line > header.line && !isFooter(row),
   );
   const rows = withoutCommentedRows(whole, header);

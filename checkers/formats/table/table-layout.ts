@@ -1,9 +1,8 @@
 // Finds the header of a table and the separator of its cells. A title, comments and the line `sep=;` of a spreadsheet may
 // precede the header.
 
-import { FormatError } from '../../history/history-file-error.ts';
 import { columnsOf, type TableColumns } from './table-columns.ts';
-import { type Row, rowsOf } from './table-rows.ts';
+import { firstRows, type Row } from './table-rows.ts';
 
 export interface TableLayout {
   readonly separator: string;
@@ -29,16 +28,9 @@ export function layoutOf(text: string): TableLayout | undefined {
 }
 
 function headerOf(text: string, separator: string): TableLayout | undefined {
-  let above = 0;
-  try {
-    for (const row of rowsOf(text, separator)) {
-      const columns = row.cells.length < minColumns ? undefined : columnsOf(row.cells);
-      if (columns !== undefined && isHistory(columns)) return { separator, header: row, columns };
-      if (++above > maxRowsAbove) return undefined;
-    }
-  } catch (error) {
-    // Text above the table, or a row that the end of the text cuts off, may be malformed.
-    if (!(error instanceof FormatError)) throw error;
+  for (const row of firstRows(text, separator, maxRowsAbove + 1)) {
+    const columns = row.cells.length < minColumns ? undefined : columnsOf(row.cells);
+    if (columns !== undefined && isHistory(columns)) return { separator, header: row, columns };
   }
   return undefined;
 }
