@@ -6,7 +6,7 @@ import { isAcknowledgement } from '../calls/classify-result.ts';
 import { roleOf } from '../fields/field-roles.ts';
 import { isErrorCell, outcomes, queryFunctions, type ValueCell, valuesOf } from '../table/table-calls.ts';
 import { columnsOf, type Role } from '../table/table-columns.ts';
-import { fieldValue, isPlaceholder } from '../table/table-values.ts';
+import { absentKeyTest, fieldValue, isPlaceholder } from '../table/table-values.ts';
 
 export interface MappedRecord {
   readonly line: number;
@@ -32,6 +32,9 @@ export function applyTableRules(
   const nameOf = (role: Role): string => names[roles.get(role) ?? -1] ?? '';
   const times = [start, end, time].map((column) => column?.name);
   const texts = (['f', 'key', 'node', 'error'] as const).map(nameOf);
+  const isAbsentKey = absentKeyTest(
+    records.map(({ fields }) => fields.get(nameOf('key')) ?? '').filter((key) => typeof key === 'string'),
+  );
   const values: Value[] = [];
   let isText = false;
   for (const { line, fields } of records) {
@@ -45,7 +48,8 @@ export function applyTableRules(
         else isText ||= hasTypedText(value);
       } else if (typeof value !== 'string') continue;
       else if (times.includes(name)) fields.set(name, timeOf(value, mayHaveCommas));
-      else if (value === '' || isPlaceholder(value)) fields.delete(name);
+      else if (name === nameOf('key') ? isAbsentKey(value) : value === '' || isPlaceholder(value))
+        fields.delete(name);
       else if (!texts.includes(name)) fields.set(name, fieldValue(value));
     }
   }

@@ -296,7 +296,7 @@ describe('the values of a table', () => {
   };
 
   it.each<[string, string[], unknown[]]>([
-    ['numbers where all are', ['1', '1.0', '1e3', '0.10', '-5'], [1, 1, 1000, 0.1, -5]],
+    ['numbers where all are', ['1', '2.0', '1e3', '0.10', '-5'], [1, 2, 1000, 0.1, -5]],
     ['texts where one is', ['01234567', '12', '1e3', 'true'], ['01234567', '12', '1e3', 'true']],
     ['texts in pairs too', ['a1', '12', '["a1",12]'], ['a1', '12', ['a1', '12']]],
     ['pairs as Python writes them', ['1', '(1, 2)'], [1, [1, 2]]],
@@ -304,9 +304,11 @@ describe('the values of a table', () => {
     ['texts in braces', ['{3F25-4F89}', '7'], ['{3F25-4F89}', '7']],
     [
       'exact where a double is not',
-      ['1797787498.123456789', '1797787498.123456790', '9007199254740993', '9007199254740993.0', '2'],
-      ['1797787498.123456789', '1797787498.12345679', '9007199254740993', '9007199254740993', 2],
+      ['1797787498.123456789', '1797787498.123456790', '9007199254740993', '9007199254740995.0', '2'],
+      ['1797787498.123456789', '1797787498.12345679', '9007199254740993', '9007199254740995', 2],
     ],
+    ['exact in pairs too', ['[9007199254740993, 2]'], [['9007199254740993', 2]]],
+    ['texts where a pair has one as a string', ['1.10', '["1.10","2"]'], ['1.10', ['1.10', '2']]],
   ])('are %s', (_, cells, values) => {
     expect(valuesOf(...cells)).toEqual(values);
   });
@@ -355,6 +357,7 @@ describe('a table is rejected with the line of the error', () => {
     [[head, '1,read,x,"5,1,2'], 'h:2: unterminated quote'],
     [[head, '# one, "two', '1,read,x,"5"6,1,2'], 'h:3: text after a closing quote'],
     [[head, '1,write,x,"a\r\nb",1,2', '# note', '1,read,x,"a\nb",1'], 'h:5: 5 cells'],
+    [[head, '#one,"two', '1,write,x,5,1,2', '#three"'], 'h:2: 2 cells'],
     [
       [head, '1,read,x,5,01/02/2024 10:00,01/02/2024 10:01'],
       'h:2: start_ms is 01/02/2024 10:00, where day and month are ambiguous',

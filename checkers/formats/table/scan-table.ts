@@ -16,7 +16,7 @@ import { digitsOf, isResultColumn, type Role, type TimeColumn } from './table-co
 import { countDropped, isMetadata } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import { likelyUnit } from './table-times.ts';
-import { isPlaceholder, ValueReader } from './table-values.ts';
+import { isPlaceholder, listedStrings, ValueReader } from './table-values.ts';
 
 const tab = 9;
 const newline = 10;
@@ -113,7 +113,12 @@ class TableScanner {
     const known = memo((cell) => (isPlaceholder(this.#text(cell)) ? ABSENT : cell));
     const functions = memo((cell) => this.#functionOf(cell));
     const types = memo((cell) => this.#typeOf(known(cell)));
-    const keyOf = memo((cell) => keys.of(known(cell)));
+    let absentKeys = 0;
+    const keyOf = memo((cell) => {
+      // Placeholders that differ are keys.
+      if (known(cell) === ABSENT && ++absentKeys > 1) throw new UnsupportedTable();
+      return keys.of(known(cell));
+    });
     const nodeOf = memo((cell) => dictionary.intern(this.#text(known(cell)) || undefined));
     const unit = this.#start.unit ?? this.#end.unit;
     let guessedUnit = unit;
@@ -373,16 +378,20 @@ class TableScanner {
       } else if (!given.has(cell)) given.set(cell, line[call]!);
     }
     const mayHaveCommas = this.#layout.separator === ';';
-    const cells = [...given].map(([cell, at]) => ({ line: at, value: this.#text(cell) }));
+    const texts = [...given].map(([cell, at]) => ({ line: at, value: this.#text(cell) }));
+    // Integers alone raise no doubt, and there may be millions.
+    const integers = texts.length === 0 ? [] : [...new Set(value)].filter((cell) => cell < ABSENT);
+    const cells = [...texts, ...integers.map((cell) => ({ line: 0, value: this.#text(cell) }))];
+    // A placeholder may be a string that a cas wrote.
+    if (placeholders.count > 0 && cells.flatMap(listedStrings).some(isPlaceholder))
+      throw new UnsupportedTable();
     const reader = new ValueReader(
       cells,
       mayHaveCommas,
       mayHaveCommas && !this.#hasDecimals ? undefined : false,
     );
     // Whether two spellings of a number are one value depends on the calls that have them.
-    const integers = [...new Set(value)].filter((cell) => cell < ABSENT);
-    const spellings = [...cells, ...integers.map((cell) => ({ line: 0, value: this.#text(cell) }))];
-    if (cells.length > 0 && reader.findMerged(spellings) !== undefined) throw new UnsupportedTable();
+    if (reader.findMerged(cells) !== undefined) throw new UnsupportedTable();
     const areStrings = typeof reader.read({ line: 0, value: '1' }) === 'string';
     const valueOf = memo((cell) =>
       dictionary.intern(importValue(reader.read({ line: 0, value: this.#text(cell) }))),

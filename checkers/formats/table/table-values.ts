@@ -10,6 +10,8 @@ import { cellValue } from './call-columns.ts';
 
 const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 const decimalComma = /^-?(?:0|[1-9]\d*),\d+$/;
+/** A number in JSON that a double may round. */
+const longDigits = /(?<=[[,:]\s?-?)[1-9]\d{15,}(?=\s*[,\]}])/g;
 const booleanPattern = /^(?:true|false)$/i;
 /** Placeholders for an empty cell. */
 const placeholderPattern = /^(?:null|\\N|none|nil|n\/a|na|nan|undefined|-|<null>|\(null\)|\[null\])$/i;
@@ -17,6 +19,12 @@ const placeholderPattern = /^(?:null|\\N|none|nil|n\/a|na|nan|undefined|-|<null>
 /** Whether the text is a placeholder for an absent value. */
 export function isPlaceholder(text: string): boolean {
   return placeholderPattern.test(text);
+}
+
+/** Whether a cell of this column stands for no key. Placeholders that differ, such as `NA` and `none`, are keys. */
+export function absentKeyTest(column: Iterable<string>): (text: string) => boolean {
+  const spellings = new Set(Iterator.from(column).filter((text) => text === '' || isPlaceholder(text)));
+  return (text) => text === '' || (spellings.size === 1 && spellings.has(text));
 }
 
 /** Whether the cell can only be a string. */
@@ -38,17 +46,31 @@ interface Cell {
   readonly value: string;
 }
 
-export class ValueReader {
-  #isText = false;
-  #hasCommas = false;
+/**
+ * `inferred`: the cells decide. `strings`: numbers and booleans are strings. `verbatim`: so is a cell in quotes, with its quotes.
+ */
+export type Typing = 'inferred' | 'strings' | 'verbatim';
 
-  /**
-   * `hasCommas`: whether the times of the table have a decimal comma; undefined if they have no decimals. `isText`: whether the
-   * values are strings, whatever they look like. Throws a FormatError.
-   */
-  constructor(cells: Iterable<Cell>, mayHaveCommas: boolean, hasCommas: boolean | undefined, isText = false) {
-    this.#isText = isText;
-    if (isText) return;
+export class ValueReader {
+  #typing: Typing;
+  #hasCommas = false;
+  /** The strings in lists, such as the pair of a cas. A cell with the same text is that string. */
+  readonly #listed: ReadonlySet<string>;
+
+  /** `hasCommas`: whether the times of the table have a decimal comma; undefined if they have no decimals. Throws a FormatError. */
+  constructor(
+    cells: readonly Cell[],
+    mayHaveCommas: boolean,
+    hasCommas: boolean | undefined,
+    typing: Typing = 'inferred',
+  ) {
+    this.#typing = typing;
+    this.#listed = new Set(cells.flatMap(listedStrings));
+    if (typing !== 'inferred') return;
+    if (cells.some(({ value }) => this.#listed.has(value) && !isTooLongNumber(value))) {
+      this.#typing = 'strings';
+      return;
+    }
     let comma: Cell | undefined;
     let point: Cell | undefined;
     for (const cell of cells) {
@@ -57,7 +79,7 @@ export class ValueReader {
       else if (numberPattern.test(text) && Number.isFinite(Number(text)))
         point ??= text.includes('.') ? cell : undefined;
       else if (!booleanPattern.test(text) && jsonOf(cell) === undefined) {
-        this.#isText = true;
+        this.#typing = 'strings';
         return;
       }
     }
@@ -70,13 +92,12 @@ export class ValueReader {
     );
   }
 
-  /** Two of the cells that are different texts, but would be read as one number. */
+  /** Two of the cells that are different texts, but would be read as one number, boolean or string. */
   findMerged(cells: Iterable<Cell>): readonly [Cell, Cell] | undefined {
-    const byNumber = new Map<number, Cell>();
-    for (const cell of this.#isText ? [] : cells) {
-      const number = /^-?\d/.test(cell.value) ? this.read(cell) : undefined;
-      if (typeof number !== 'number') continue;
-      const earlier = byNumber.getOrInsert(number, cell);
+    const byValue = new Map<Json, Cell>();
+    for (const cell of cells) {
+      if (/^[[{(]/.test(cell.value)) continue;
+      const earlier = byValue.getOrInsert(this.read(cell), cell);
       if (earlier.value !== cell.value) return [earlier, cell];
     }
     return undefined;
@@ -85,14 +106,27 @@ export class ValueReader {
   /** Throws a FormatError. */
   read(cell: Cell): Json {
     const text = cell.value;
+    const isText = this.#typing !== 'inferred';
     const isNumber = numberPattern.test(text) || (this.#hasCommas && decimalComma.test(text));
-    if (this.#isText && (isNumber || booleanPattern.test(text))) return text;
+    if (isText && (isNumber || booleanPattern.test(text) || this.#listed.has(text))) return text;
+    if (this.#typing === 'verbatim' && text.startsWith('"')) return text;
     if (booleanPattern.test(text)) return text.toLowerCase() === 'true';
     if (isNumber) return exactNumber(text.replace(',', '.'));
     const json = jsonOf(cell);
     if (json === undefined) return text;
-    return this.#isText ? stringifyScalars(json) : json;
+    return isText ? stringifyScalars(json) : json;
   }
+}
+
+/** The strings among the elements of a cell that is a list. Throws a FormatError. */
+export function listedStrings(cell: Cell): string[] {
+  const json = /^[[(].*"/s.test(cell.value) ? jsonOf(cell) : undefined;
+  return Array.isArray(json) ? json.filter((element) => typeof element === 'string') : [];
+}
+
+/** Such a number is a string in any column. */
+function isTooLongNumber(text: string): boolean {
+  return numberPattern.test(text) && !isKeptByDouble(text);
 }
 
 /** The JSON value of a cell in quotes or brackets; undefined for other text. Throws a FormatError if the end is missing. */
@@ -103,8 +137,9 @@ function jsonOf({ value: text, line }: Cell): Json | undefined {
   const closer = closers.get(text.charAt(0));
   if (closer === undefined) return undefined;
   requireHeapSpaceForJson(text);
-  const problem = findJsonError(text, maxNesting);
-  if (problem === undefined) return JSON.parse(text) as Json;
+  // Unlike a JSON file, a table may have numbers of any length.
+  const problem = findJsonError(text.replaceAll(longDigits, '1'), maxNesting);
+  if (problem === undefined) return parseExactly(text);
   // Plain text may be in brackets too, such as {3F2504E0-4F89-41D3-9A0C-0305E82C3301}.
   if (text.length > 1 && text.endsWith(closer) && !isJson(text)) return undefined;
   throw new FormatError(`value is not valid JSON: ${problem.what}`, { line });
@@ -116,6 +151,12 @@ export function fieldValue(text: string): Json {
   return /^[[{]/.test(text) && findJsonError(text, maxNesting) === undefined
     ? (JSON.parse(text) as Json)
     : cellValue(text);
+}
+
+function parseExactly(json: string): Json {
+  const keepDigits = (_: string, value: Json, { source }: { readonly source?: string } = {}): Json =>
+    typeof value === 'number' && source !== undefined ? exactNumber(source) : value;
+  return JSON.parse(json, json.search(longDigits) === -1 ? undefined : keepDigits) as Json;
 }
 
 function isJson(text: string): boolean {
