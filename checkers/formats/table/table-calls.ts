@@ -13,7 +13,7 @@ import { isResultColumn, plainName, type Role } from './table-columns.ts';
 import { isExtraField } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import type { Row } from './table-rows.ts';
-import { isPlaceholder, ValueReader } from './table-values.ts';
+import { absentKeyTest, isPlaceholder, listedStrings, ValueReader } from './table-values.ts';
 
 type Type = 'invoke' | 'ok' | 'fail' | 'info';
 
@@ -89,6 +89,7 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
   const areWriteResultsUnused =
     all.every(({ f, result }) => !isPlainWrite(f) || result === '0') &&
     all.some((each) => queryFunctions.has(each.f) && wins(each));
+  const isAbsentKey = absentKeyTest(rows.map(({ cells }) => cells[roles.get('key') ?? -1] ?? ''));
   return rows.map(({ line, cells }, row) => {
     const cell = (role: Role): string => cells[roles.get(role) ?? -1] ?? '';
     const known = (role: Role): string => (isPlaceholder(cell(role)) ? '' : cell(role));
@@ -147,7 +148,7 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       cells,
       client: known('process'),
       f,
-      key: known('key'),
+      key: isAbsentKey(cell('key')) ? '' : cell('key'),
       node: known('node'),
       error: error === '' && type !== undefined && type !== 'ok' && isErrorCell(f, value) ? value : error,
       value,
@@ -182,7 +183,7 @@ export function valuesOf(
 ): (Json | undefined)[] {
   const withArguments = new Set(
     calls.flatMap(({ f, value }) =>
-      value === '' || isPlaceholder(value) || queryFunctions.has(f) ? [] : [f],
+      value === '' || (isPlaceholder(value) && !isPlainWrite(f)) || queryFunctions.has(f) ? [] : [f],
     ),
   );
   /** A placeholder such as NULL is not an argument either, if the function never has one. */
@@ -197,11 +198,16 @@ export function valuesOf(
     (call) => isAbsent(call) && call.value !== '' && queryFunctions.has(call.f),
   );
   checkPlaceholders(placeholders, given, notes);
-  const typed = new ValueReader(given, mayHaveCommas, hasCommas, appendsStrings(given));
+  const typed = new ValueReader(
+    given,
+    mayHaveCommas,
+    hasCommas,
+    appendsStrings(given) ? 'strings' : 'inferred',
+  );
   const merged = typed.findMerged(given.filter(({ f }) => !queryFunctions.has(f)));
   const example = merged?.map(({ line, value }) => `line ${line} has ${bare(value)}`).join(', and ');
   const isText = example !== undefined && reading.assumes('numbersAreText', example);
-  const reader = isText ? new ValueReader(given, mayHaveCommas, hasCommas, true) : typed;
+  const reader = isText ? new ValueReader(given, mayHaveCommas, hasCommas, 'verbatim') : typed;
   return calls.map((call) => {
     if (isAbsent(call) || isUnanswered(call)) return undefined;
     return call.client === 'nemesis' ? call.value : reader.read(call);
@@ -223,7 +229,9 @@ function checkPlaceholders(marked: readonly ValueCell[], given: readonly ValueCe
   const [first] = marked;
   if (first === undefined) return;
   const texts = new Set(marked.map(({ value }) => value.toLowerCase()));
-  const written = given.find(({ value }) => texts.has(value.toLowerCase()));
+  const written = given.find((cell) =>
+    [cell.value, ...listedStrings(cell)].some((each) => texts.has(each.toLowerCase())),
+  );
   const text = bare(first.value);
   if (written !== undefined) {
     throw new FormatError(
