@@ -2,9 +2,10 @@ import { Buffer } from 'node:buffer';
 import { setImmediate } from 'node:timers/promises';
 import { constants, gunzipSync, gzipSync, zstdCompressSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { Reading } from '../readings/reading.ts';
 import { isQuick } from '../sample-size.fixture.ts';
 import { FileDecoder } from './decode-file.ts';
-import { HistoryFileError, readHistory } from './read-history-file.ts';
+import { HistoryFileError, readForConversion, readHistory } from './read-history-file.ts';
 
 const jsonl = Array.from(
   { length: 2_000 },
@@ -71,7 +72,9 @@ describe('a gzip file', () => {
         parts.push(part);
         await setImmediate();
       }
-      expect(Buffer.concat(parts).length).toBe(gunzipSync(cut, { finishFlush: constants.Z_SYNC_FLUSH }).length);
+      expect(Buffer.concat(parts).length).toBe(
+        gunzipSync(cut, { finishFlush: constants.Z_SYNC_FLUSH }).length,
+      );
     }
   });
 
@@ -94,6 +97,19 @@ describe('a gzip file', () => {
     await expect(readHistory([table.subarray(0, -40)], 'h')).rejects.toThrow(/^h: .*rows are missing/);
   });
 
+  it('with whole calls in JSON is rejected for the same reason', async () => {
+    const calls = gzipSync('{"f":"write","value":1,"start":0,"end":1}\n');
+    await expect(readHistory([calls.subarray(0, -3)], 'h')).rejects.toThrow(/^h: .*rows are missing/);
+  });
+
+  it('that is cut off is partial in the order of its times too', async () => {
+    const joined = gzipSync(samples.jsonl + samples.jsonl).subarray(0, -3);
+    const { reread } = await readForConversion([joined], 'h');
+    const sorted = reread?.(new Reading(['timeOrder']));
+    expect(sorted?.notes).toContain('the events are sorted by their times');
+    expect(sorted?.truncated).toBeDefined();
+  });
+
   it('that is damaged is rejected', async () => {
     const damaged = Buffer.from(packed);
     damaged[packed.length - 6] = (damaged[packed.length - 6] as number) ^ 1;
@@ -103,14 +119,16 @@ describe('a gzip file', () => {
   });
 });
 
-it.each([
+it.each<readonly [string, Buffer]>([
   ['zstd', zstdCompressSync(jsonl)],
   ['a ZIP archive', Buffer.of(0x50, 0x4b, 3, 4, 20, 0)],
   ['a tar archive', Buffer.from(`history.edn${'\0'.repeat(246)}ustar\0`)],
   ['damaged UTF-16', Buffer.of(0xff, 0xfe, 0, 0xdc, 65, 0)],
   ['UTF-16 without a byte order mark', Buffer.from(jsonl, 'utf16le')],
   ['UTF-32', Buffer.of(0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0)],
-  ...Object.entries(samples).map(([name, text]) => [`${name} in Latin-1`, Buffer.from(text, 'latin1')] as const),
+  ...Object.entries(samples).map(
+    ([name, text]) => [`${name} in Latin-1`, Buffer.from(text, 'latin1')] as const,
+  ),
 ])('has one message for %s', async (_, bytes) => {
   const read = readHistory([bytes], 'h');
   await expect(read).rejects.toThrow(HistoryFileError);

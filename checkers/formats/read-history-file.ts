@@ -25,6 +25,7 @@ import { withoutNullReads } from './rules/null-reads.ts';
 import { withoutVersions } from './rules/remove-versions.ts';
 import { readSessions } from './sessions/read-sessions.ts';
 import { readTable } from './table/read-table.ts';
+import { requireOneReading, withRereading } from './text-readings.ts';
 
 export { HistoryFileError } from '../history/history-file-error.ts';
 export type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
@@ -40,11 +41,11 @@ const chunkBytes = 1024 * 1024;
 const HEAP_PER_BYTE = 4;
 
 /**
- * Reads a file of any size, in chunks. Throws a HistoryFileError for a file that cannot be read, and for a history that cannot be
- * checked.
+ * Reads a file of any size, in chunks. Throws a HistoryFileError for a file that cannot be read, or only in several ways,
+ * and for a history that cannot be checked.
  */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
-  return checkable(await readFileForConversion(path, options), path, options);
+  return requireOneReading(checkable(await readFileForConversion(path, options), path, options), path);
 }
 
 /**
@@ -86,7 +87,7 @@ export async function readHistory(
   name: string,
   options: ReadOptions = {},
 ): Promise<LoadedHistory> {
-  return checkable(await readForConversion(chunks, name, options), name, options);
+  return requireOneReading(checkable(await readForConversion(chunks, name, options), name, options), name);
 }
 
 /**
@@ -109,7 +110,7 @@ export async function readForConversion(
       requireHeapSpace(chunk.length * HEAP_PER_BYTE);
       source.push(chunk);
     }
-    return decoder.isTruncated ? finishTruncated(source) : source.end();
+    return decoder.isTruncated ? markTruncated(source.end({ isTruncated: true })) : source.end();
   } catch (error) {
     if (!isTooLarge(error)) throw error;
     const message = `is too large for the available memory: ${describeLimit(error as Error)}`;
@@ -128,17 +129,21 @@ function describeLimit({ message }: Error): string {
 }
 
 /** The history in the readable part of truncated compressed data. */
-function finishTruncated(source: Source): LoadedHistory {
-  const loaded = source.end({ isTruncated: true });
-  const notes = [...loaded.notes, 'the file is truncated; only the part that remains is checked'];
-  return { ...loaded, notes, truncated: loaded.truncated ?? { line: loaded.history.length + 1, text: '' } };
+function markTruncated(loaded: LoadedHistory): LoadedHistory {
+  const { history, notes, truncated = { line: history.length + 1, text: '' }, reread } = loaded;
+  return {
+    ...loaded,
+    notes: [...notes, 'the file is truncated; only the part that remains is checked'],
+    truncated,
+    ...(reread && { reread: (reading: Reading) => markTruncated(reread(reading)) }),
+  };
 }
 
 /** Parses a history from text. `name` is the file name for messages. Throws a HistoryFileError. */
 export function parseHistory(text: string, name: string, options: ReadOptions = {}): LoadedHistory {
   const source = new Source(name, options);
   source.push(Buffer.from(text));
-  return checkable(source.end(), name, options);
+  return requireOneReading(checkable(source.end(), name, options), name);
 }
 
 /** The history as checkers expect it. Throws a HistoryFileError if it cannot be checked. */
@@ -271,29 +276,29 @@ class Source {
     return this.#withErrorContext(() => {
       this.#format ??= this.#detectFormat(true) ?? 'jsonl';
       // Rows may be in any order, so the missing ones may be from any time.
+      const missingRows = 'the file is truncated, so rows are missing; copy it again';
       if (isTruncated && (this.#format === 'csv' || this.#format === 'sessions'))
-        throw new FormatError('the file is truncated, so rows are missing; copy it again');
+        throw new FormatError(missingRows);
       if (this.#map !== undefined && this.#format === 'sessions')
         throw new FormatError('--map needs a file of objects or rows');
-      const format = this.#format;
-      if (isLineFormat(format)) {
-        const lines = this.#lines ?? this.#openLines(format);
-        lines.end();
-        return lines.history.end(format);
-      }
-      const file = { bytes: this.#takeBuffered() };
-      const asked = new Reading();
-      const loaded = this.#readWhole(format, file, asked);
-      if (asked.open.size === 0) return loaded;
-      const reread = (reading: Reading): LoadedHistory => {
-        const answers = Array.from(asked.open, (id) => reading.assumes(id, asked.examples.get(id)));
-        const again = answers.includes(true)
-          ? this.#withErrorContext(() => this.#readWhole(format, file, reading))
-          : loaded;
-        return again.reread?.(reading) ?? again;
-      };
-      return { ...loaded, reread };
+      const loaded = isLineFormat(this.#format) ? this.#endLines(this.#format) : this.#endWhole(this.#format);
+      if (isTruncated && loaded.hasWholeOperations === true) throw new FormatError(missingRows);
+      return loaded;
     });
+  }
+
+  #endLines(format: LineFormatName): LoadedHistory {
+    const lines = this.#lines ?? this.#openLines(format);
+    lines.end();
+    return lines.history.endStreamed(format);
+  }
+
+  #endWhole(format: keyof typeof readers): LoadedHistory {
+    const file = { bytes: this.#takeBuffered() };
+    const firstPass = new Reading();
+    return withRereading(this.#readWhole(format, file, firstPass), firstPass, (reading) =>
+      this.#withErrorContext(() => this.#readWhole(format, file, reading)),
+    );
   }
 
   #readWhole(format: keyof typeof readers, file: { bytes: Buffer }, reading: Reading): LoadedHistory {

@@ -137,9 +137,15 @@ describe('times', () => {
       'h',
     );
   it.each([
-    ['that go back', ['5', '3', '9'], [5, 5, 9], '1 timestamp goes backward'],
+    [
+      'that go back, with indices',
+      ['5,"index":0', '3,"index":1', '9,"index":2'],
+      [5, 5, 9],
+      '1 timestamp goes backward',
+    ],
+    ['as dates', ['"2024-02-01T10:00:00Z"', '"2024-02-01T11:00:00.5+01:00"'], [0, 5e8], undefined],
     ['since 1970', ['1700000000000000001', '1700000000000000005'], [0, 4], undefined],
-    ['in seconds', ['1.5', '2.5'], [0, 0], 'no op has a time'],
+    ['in seconds', ['1.5', '2.5'], [0, 0], 'the times are not whole nanoseconds'],
     ['that are missing in some ops', ['7', 'null', '9'], [7, 7, 9], '1 op has no time'],
   ])('%s are never a reason to reject a file', (_, times, due, note) => {
     const { history, notes } = at(...times);

@@ -28,7 +28,7 @@ export interface LoadedHistory {
   readonly lineOf?: (event: number) => number;
   /** @internal The calls show that null stands for an absent key. */
   readonly isNullAbsent?: true;
-  /** @internal Present if the file's text leaves a question open. Reads it again, with the answers of a reading. */
+  /** @internal Reads the text again with the answers of a reading, which learns the questions that it leaves open. */
   readonly reread?: (reading: Reading) => LoadedHistory;
   /** Why this history cannot be checked. It can still be converted. */
   readonly ambiguity?: HistoryFileError;

@@ -12,6 +12,8 @@ export interface Question {
   readonly assumption: string;
   /** When the alternative is tried: by default only after a violation, because the manual defines the other answer. */
   readonly isTried?: 'always' | 'without a violation';
+  /** For a question about the text itself: how to change the file so that it does not come up. */
+  readonly fix?: string;
 }
 
 const table = {
@@ -60,23 +62,34 @@ const table = {
     answers: ['line-order', 'time-order'],
     assumption: 'the times give the order of events',
     isTried: 'always',
+    fix: 'Sort the lines by time, or give each an increasing index to keep their order',
   },
   rowsAreUnordered: {
     text: 'were they made in the order of their rows?',
     answers: ['rows-in-order', 'rows-unordered'],
     assumption: "a client's calls at one instant may have been made in any order",
+    fix: 'Give them different times, or different processes if they may have been concurrent',
+  },
+  markedRowsAreData: {
+    text: 'is that row a comment, or an operation?',
+    answers: ['marked-rows-are-comments', 'marked-rows-are-data'],
+    assumption: 'a whole row that begins with # or // is an operation',
+    isTried: 'always',
+    fix: 'Delete the row if it is a comment, and otherwise put another column first',
   },
   numbersAreText: {
-    text: 'are they one number, or different strings?',
+    text: 'are they one value, or different strings?',
     answers: ['cells-are-numbers', 'cells-are-text'],
     assumption: 'the values are strings',
     isTried: 'always',
+    fix: 'Spell each value in one way, or write a string as """1.10"""',
   },
   spacesAreText: {
     text: 'is the space part of it?',
     answers: ['spaces-are-padding', 'spaces-are-text'],
     assumption: 'spaces around a key or a value are part of it',
     isTried: 'always',
+    fix: 'Remove the space, or put the cell in quotes',
   },
   queue: {
     text: 'are push and pop the calls of a stack or of a queue?',

@@ -130,10 +130,47 @@ describe('a table', () => {
     expect(await checkText(rows.join('\n'))).toMatch(/^VALID[^]*commented out/);
   });
 
+  it('asks whether a row is commented out, if its key is also there without the marker', async () => {
+    const rows = [
+      'key,op,value,start_ms,end_ms',
+      'x,write,1,0,1',
+      '#x,write,2,2,3',
+      '#x,read,,4,5',
+      'x,read,1,6,7',
+    ];
+    await expectQuestion(rows.join('\n'), 'line 3 begins with "#x"', {
+      'marked-rows-are-comments': 'valid',
+      'marked-rows-are-data': 'invalid',
+    });
+  });
+
+  it('has no line order to assume', async () => {
+    const text = table('1,put,k,a,0,1', '2,get,k,a,4,5');
+    expect(await verdictOf(text, '--assume time-order')).toBe('valid');
+    expect(await checkText(text, '--assume line-order')).toMatch(
+      /^refused: h: --assume line-order cannot apply/,
+    );
+  });
+
   it('keeps the order between instant calls and the calls around them', async () => {
     const rows = ['0,write,k,1,0,1', '0,write,k,2,2,7', '0,read,k,2,7,7'];
     expect(await verdictOf(table(...rows, '0,read,k,1,7,7'))).toBe('invalid');
     expect(await verdictOf(table(...rows, '0,write,k,3,7,7', '0,read,k,2,7,9'))).toBe('invalid');
+  });
+});
+
+it('whole calls in JSON Lines ask about the calls of one instant, as a table does', async () => {
+  const calls = [
+    ['read', 2, 7, 7],
+    ['write', 2, 7, 7],
+    ['write', 1, 3, 4],
+  ];
+  const lines = calls.map(
+    ([f, value, start, end]) => `${JSON.stringify({ process: 0, f, value, start, end })}\n`,
+  );
+  await expectQuestion(lines.join(''), 'lines 1 and 2', {
+    'rows-in-order': 'invalid',
+    'rows-unordered': 'valid',
   });
 });
 
@@ -171,8 +208,17 @@ describe.each([0n, 1_700_000_000_000_000_000n])('logs that were joined, with tim
 
   it('follow their lines if those have indices', async () => {
     const lines = [call(0, 'write', 1, 1), call(0, 'read', 1, 7), call(1, 'write', 2, 3)].flat();
-    expect(await verdictOf(lines.map((line, at) => line.replace('{', `{"index":${at},`)).join(''))).toBe(
-      'valid',
+    const indexed = lines.map((line, at) => line.replace('{', `{"index":${at},`)).join('');
+    expect(await verdictOf(indexed)).toBe('valid');
+    expect(await verdictOf(indexed, '--assume time-order')).toBe('invalid');
+  });
+
+  it('cannot be put in time order if a call has no time, or ends before it begins', async () => {
+    const [start = '', end = ''] = call(0, 'write', 1, 5);
+    const refusalOf = (completion: string) => checkText(start + completion, '--assume time-order');
+    expect(await refusalOf(end.replace(/,"time":\d+/, ''))).toMatch(/^refused: .* not every call has a time/);
+    expect(await refusalOf(call(0, 'write', 1, 1)[1] ?? '')).toMatch(
+      /^refused: .* ends on line 2 begins at a later/,
     );
   });
 });

@@ -3,6 +3,7 @@
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { decideReadings } from '../../checkers/readings/decide-readings.ts';
+import { Reading } from '../../checkers/readings/reading.ts';
 import { UsageError } from '../core/errors.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
@@ -19,6 +20,9 @@ export async function checkEachText(
 ): Promise<TestRun> {
   const { reread } = recorded;
   if (reread === undefined) return check(recorded, listener);
+  const byDefault = new Reading([], options.assume);
+  const loaded = reread(byDefault);
+  if (byDefault.open.size === 0) return check(loaded, listener);
   const { run, result, notes } = await decideReadings(async (reading) => {
     const isDefault = reading.assumed.length === 0;
     const notes: Note[] = [];
@@ -33,9 +37,10 @@ export async function checkEachText(
     }
   }, options.assume);
   for (const note of notes) listener.note(...note);
-  if (result.validity === run.result.validity) return run;
-  const loaded = { history: run.history, format: recorded.format, notes: [] };
+  // The text's question comes before any that its calls raise.
+  if (result === run.result || result.validity !== 'unknown') return run;
+  const undecided = { history: run.history, format: recorded.format, notes: [] };
   // The first item is the checker's.
   const question = { name: run.verdict.checklist?.[0]?.name ?? '', check: async () => result };
-  return checkLoadedHistory(path, loaded, question, run.plan.model ?? '', options, listener);
+  return checkLoadedHistory(path, undecided, question, run.plan.model ?? '', options, listener);
 }

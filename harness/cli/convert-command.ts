@@ -5,6 +5,7 @@ import { link, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { readFileForConversion, readForConversion } from '../../checkers/formats/read-history-file.ts';
 import { type WrittenFormat, writtenFormats } from '../../checkers/formats/registry.ts';
 import { withoutVersions } from '../../checkers/formats/rules/remove-versions.ts';
+import { requireOneReading } from '../../checkers/formats/text-readings.ts';
 import { writeHistory } from '../../checkers/formats/write-history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { ignoredText } from '../../checkers/ignored.ts';
@@ -33,6 +34,8 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
     from === standardStream
       ? await readForConversion(process.stdin, 'stdin', options)
       : await readFileForConversion(from, options);
+  // The new file would have only one of the readings.
+  requireOneReading(asFound, inputName(from));
   const loaded = to === 'jsonl' ? withVersionsResolved(asFound, args) : asFound;
   for (const note of notesOn(inputName(from), loaded, to)) waiting.print(note);
   const chunks = inChunks(writeHistory(loaded.history, to));

@@ -30,7 +30,7 @@ export class LogClock {
     if (this.#prefixHead === '') return undefined;
     this.#origin ??= { second: this.#second, nanos };
     const time = (this.#second - this.#origin.second) * 1e6 + nanos - this.#origin.nanos;
-    return Number.isSafeInteger(time) ? Math.max(0, time) : undefined;
+    return Number.isSafeInteger(time) ? time : undefined;
   }
 
   #findSecond(prefix: string): void {

@@ -55,7 +55,7 @@ export function readMappedTable(bytes: Buffer, history: ImportedHistory): void {
   const names = header.cells.map((name, at) =>
     header.cells.includes(name, at + 1) ? `${name} (column ${at + 1})` : name,
   );
-  const records = dataRows(text, table, history.ignored).flatMap(({ line, cells }) => {
+  const records = dataRows(text, table, history).flatMap(({ line, cells }) => {
     const row = new Map(names.map((name, at) => [name, cells[at] ?? '']));
     return mapping.apply(row, { line, column: 1 }, lines?.[line - 1]).map((fields) => ({ line, fields }));
   });

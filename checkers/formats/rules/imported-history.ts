@@ -19,9 +19,15 @@ import type { Mapping } from '../records/map-records.ts';
 import { formOf, isAmbiguousRecord, isWholeCall, type RecordForm } from '../records/record-form.ts';
 import type { FormatName } from '../registry.ts';
 import { Timestamps } from '../table/timestamps.ts';
+import { withRereading } from '../text-readings.ts';
 import { type Fields, type ImportedOperation, importOperation, marks } from './imported-operation.ts';
 import type { CodeStyle } from './imported-value.ts';
 import { askingAboutOrder, backwardNote } from './time-order.ts';
+
+interface PlacedRecord {
+  readonly fields: Fields;
+  readonly place: Place;
+}
 
 export class ImportedHistory {
   readonly #name: string;
@@ -53,12 +59,16 @@ export class ImportedHistory {
   /** Undefined until a record decides it; null if records are events. */
   #form: RecordForm | null | undefined;
   /** The first records, while they leave the form open. */
-  readonly #held: { readonly fields: Fields; readonly place: Place }[] = [];
+  readonly #held: PlacedRecord[] = [];
+  /** The records of a form that adds its calls at the end, for another reading. */
+  readonly #records: PlacedRecord[] = [];
   /** By named process and function, the first `ok` that came before any invocation by that process. */
   readonly #uninvoked = new Map<string, Map<string, Place>>();
   /** Whether only per-process order is known, and not real-time order. Set before the first op. */
   hasSessionsOnly = false;
   #hasSessionsMark = false;
+  /** Set by a reader that has found the lines to be in no order. */
+  hasOnlyTimeOrder = false;
 
   /** `keyed` is detected if undefined. `name` is the file name for messages. */
   constructor(name: string, style: CodeStyle, keyed: boolean | undefined) {
@@ -96,6 +106,7 @@ export class ImportedHistory {
     } catch (error) {
       throw error instanceof FormatError ? this.error(error.message, place) : error;
     }
+    if (this.#form?.end !== undefined) this.#records.push({ fields, place });
     if (this.#form) this.#form.add(fields, place, this);
     else this.addEvent(fields, place);
   }
@@ -231,9 +242,26 @@ export class ImportedHistory {
       ...(this.#truncated === undefined ? {} : { truncated: this.#truncated }),
       ...(ambiguity === undefined ? {} : { ambiguity }),
     };
-    // An index states the order, as in Jepsen's files, whose times often go back a little.
-    const { missing, backward } = this.#times;
-    return this.#hasIndices || missing > this.#untimedFaults ? loaded : askingAboutOrder(loaded, backward);
+    return askingAboutOrder(loaded, {
+      times: this.#times,
+      hasUntimedCalls: this.#times.missing > this.#untimedFaults,
+      hasIndices: this.#hasIndices,
+      hasOnlyTimeOrder: this.hasOnlyTimeOrder,
+      error: (message) => this.error(message, undefined),
+    });
+  }
+
+  /** Like {@link end}, for a file that was streamed, and so cannot be read again. */
+  endStreamed(format: FormatName): LoadedHistory {
+    const loaded = this.end(format);
+    return withRereading(loaded, this.reading, (reading) => {
+      const again = new ImportedHistory(this.#name, this.style, this.#keyed);
+      again.keepsFields = this.keepsFields;
+      again.reading = reading;
+      for (const { fields, place } of this.#records) again.addRecord(fields, place);
+      // The records no longer show what `--map` left out.
+      return { ...again.end(format), ...(loaded.ignored && { ignored: loaded.ignored }) };
+    });
   }
 
   error(message: string, place: Place | undefined): HistoryFileError {
@@ -336,7 +364,7 @@ export class ImportedHistory {
 
   #notes(): string[] {
     const notes: string[] = [];
-    const { missing } = this.#times;
+    const { missing, inexact, backward } = this.#times;
     if (this.hasSessionsOnly) {
       notes.push('the history has session order but no real-time order, so real-time levels are not checked');
     } else if (missing > 0) {
@@ -344,7 +372,8 @@ export class ImportedHistory {
       const which = missing === this.builder.length ? 'no op has a time' : some;
       notes.push(`${which}, so line order is used`);
     }
-    if (this.#times.backward.size > 0) notes.push(backwardNote(this.#times.backward.size));
+    if (inexact > 0) notes.push('the times are not whole nanoseconds, so they show only the order of events');
+    if (backward > 0) notes.push(backwardNote(backward));
     if (this.#isRenumbered) notes.push('indices are renumbered from 0');
     const { afterInfo, whileOpen, names } = this.renumbering;
     const unnamed = names.has('') ? 'ops without a process are treated as coming from one client' : undefined;

@@ -6,7 +6,6 @@ import { requireHeapSpace } from '../../budget/heap-limit.ts';
 import { ABSENT, typeCode } from '../../history/columns.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { keyText } from '../../history/key-text.ts';
-import type { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { wholeText } from '../readers/text-of-bytes.ts';
@@ -17,6 +16,7 @@ import { importValue } from '../rules/imported-value.ts';
 import { addCalls, indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, cellValue } from './call-columns.ts';
 import { withoutCommentedRows } from './commented-rows.ts';
+import { sortedIfUnpaired } from './event-rows.ts';
 import { withMeantSpaces } from './meant-spaces.ts';
 import { scanTable } from './scan-table.ts';
 import { callsOf, type TableCall, valuesOf, withAllFields } from './table-calls.ts';
@@ -52,7 +52,7 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   const text = wholeText(file.bytes);
   const layout = layoutOf(text);
   if (layout === undefined) throw missingHeaderError(text);
-  const rows = withMeantSpaces(dataRows(text, layout, history.ignored), layout, reading);
+  const rows = withMeantSpaces(dataRows(text, layout, history), layout, reading);
   if (!history.keepsFields) checkExtras(layout, rows, history.ignored);
   const { start, end, time } = layout.columns;
   const columns = [start, end, time].filter((column) => column !== undefined);
@@ -99,16 +99,14 @@ function missingHeaderError(text: string): FormatError {
 export function dataRows(
   text: string,
   { separator, header }: Omit<TableLayout, 'columns'>,
-  ignored: IgnoredCounts,
+  { ignored, reading }: ImportedHistory,
 ): Row[] {
   const columns = header.cells.length;
   requireHeapSpace(linesIn(text) * bytesPerRow);
   const isWhole = ({ cells }: Row): boolean =>
     cells.length >= columns && cells.some((cell) => /^\d/.test(cell));
-  const whole = rowsOf(text, separator, isWhole).filter(
-    (row) => row.line > header.line && !isFooter(row),
-  );
-  const rows = withoutCommentedRows(whole, header);
+  const whole = rowsOf(text, separator, isWhole).filter((row) => row.line > header.line && !isFooter(row));
+  const rows = withoutCommentedRows(whole, { separator, header }, reading);
   ignored.add('record', 'commented out', whole.length - rows.length);
   for (const { line, cells } of rows) {
     const isTooLong = cells.slice(columns).some((cell) => cell !== '');
@@ -212,7 +210,7 @@ function columnsOfCalls(
   return columns;
 }
 
-/** Adds the ops of a table with one event per row, in the order of the file. */
+/** Adds the ops of a table with one event per row. */
 function addEvents(
   calls: readonly TableCall[],
   values: readonly (Json | undefined)[],
@@ -221,13 +219,17 @@ function addEvents(
   history: ImportedHistory,
 ): void {
   const likely = likelyUnit(longestOf(calls, column));
-  const times = new TimeReader(column.unit ?? (likely === 'ms' ? 'ns' : likely), hasCommas);
+  // Like the times of events in JSON, small integers are nanoseconds. A fraction of one would be lost.
+  const areNanos = likely === 'ms' && calls.every(({ cells }) => /^-?\d+$/.test(cells[column.at] ?? ''));
+  const times = new TimeReader(column.unit ?? (areNanos ? 'ns' : likely), hasCommas);
   const nanos = calls.map(({ cells, line }) => times.read(cells[column.at] ?? '', column, line));
   const first = nanos.reduce((min, each) => (each < min ? each : min), nanos[0] ?? 0n);
-  for (const [at, call] of calls.entries()) {
-    const time = Number(nanos[at]! - first);
+  const rows = calls.map((call, at) => ({ call, time: Number(nanos[at]! - first), value: values[at] }));
+  const sorted = sortedIfUnpaired(rows);
+  history.hasOnlyTimeOrder = sorted !== undefined;
+  for (const { call, time, value } of sorted ?? rows) {
     const { client, type = '', error } = call;
-    addOp(call, { process: processOf(client), type, time, value: values[at], error }, history);
+    addOp(call, { process: processOf(client), type, time, value, error }, history);
   }
 }
 

@@ -1,13 +1,14 @@
 // Rounding the times of a table must never cause a violation. Tested with calls of a correct register and times rounded down to
 // milliseconds.
 
+import { Buffer } from 'node:buffer';
 import { expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
 import { check } from '../../linearizability/check.ts';
 import { randomNumbers } from '../../linearizability/testing/random-history.fixture.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
 import { sampleSize } from '../../sample-size.fixture.ts';
-import { parseHistory } from '../read-history-file.ts';
+import { readForConversion } from '../read-history-file.ts';
 
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 7_000_000);
 
@@ -55,11 +56,8 @@ function tableOf(calls: readonly Call[]): string {
 it('a correct register stays valid if its times are rounded down to milliseconds', async () => {
   for (let seed = firstSeed; seed < firstSeed + sampleSize(40, 300); seed++) {
     const table = tableOf(callsFrom(randomNumbers(seed)));
-    const { validity } = await check(
-      parseHistory(table, 'h').history,
-      casRegister(),
-      budget({ timeMs: 60_000 }),
-    );
+    const { history } = await readForConversion([Buffer.from(table)], 'h');
+    const { validity } = await check(history, casRegister(), budget({ timeMs: 60_000 }));
     expect(validity, `seed ${seed}:\n${table}`).toBe('valid');
   }
 });

@@ -4,7 +4,7 @@ import { Buffer } from 'node:buffer';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { randomNumbers } from '../../linearizability/testing/random-history.fixture.ts';
 import { damaged } from '../damaged-bytes.fixture.ts';
-import type { parseHistory as parser } from '../read-history-file.ts';
+import type { readForConversion as reader } from '../read-history-file.ts';
 import type * as scanner from './scan-table.ts';
 
 vi.mock(import('./scan-table.ts'), async (original) => {
@@ -12,13 +12,13 @@ vi.mock(import('./scan-table.ts'), async (original) => {
   return { scanTable: vi.fn(scanTable) };
 });
 let scanTable: ReturnType<typeof vi.mocked<typeof scanner.scanTable>>;
-let parseHistory: typeof parser;
+let readForConversion: typeof reader;
 
 // Tests of other files may have loaded the modules before, without the mock.
 beforeAll(async () => {
   vi.resetModules();
   scanTable = vi.mocked((await import('./scan-table.ts')).scanTable);
-  ({ parseHistory } = await import('../read-history-file.ts'));
+  ({ readForConversion } = await import('../read-history-file.ts'));
 });
 afterAll(() => {
   vi.doUnmock('./scan-table.ts');
@@ -81,9 +81,11 @@ function tableFrom(random: Random): string {
   return `${pick(['', 'A title\n\n', '\ufeff', '#'])}${[head.join(separator), ...rows].join(pick(['\n', '\r\n'], 2))}\n`;
 }
 
-function outcomeOf(text: string): unknown {
+async function outcomeOf(text: string): Promise<unknown> {
   try {
-    const { history, notes, lineOf, areClientsUnknown } = parseHistory(text, 'h', { format: 'csv' });
+    const { history, notes, lineOf, areClientsUnknown } = await readForConversion([Buffer.from(text)], 'h', {
+      format: 'csv',
+    });
     return {
       ops: [...history],
       notes,
@@ -95,16 +97,16 @@ function outcomeOf(text: string): unknown {
   }
 }
 
-it('a table is read the same in both ways, damaged or not', { timeout: files * 100 }, () => {
+it('a table is read the same in both ways, damaged or not', { timeout: files * 100 }, async () => {
   let [defaults, taken] = [0, 0];
   for (let seed = 0; seed < files; seed++) {
     const next = randomNumbers(seed);
     const whole = tableFrom((below) => Math.floor(next() * below));
     const text = seed % 5 === 0 ? damaged(Buffer.from(whole), next).toString() : whole;
-    const fast = outcomeOf(text);
+    const fast = await outcomeOf(text);
     if (scanTable.mock.results.at(-1)?.value !== undefined) defaults++;
     scanTable.mockReturnValueOnce(undefined);
-    const slow = outcomeOf(text);
+    const slow = await outcomeOf(text);
     scanTable.mockReset();
     expect(fast, `seed ${seed}:\n${text}`).toEqual(slow);
     if (typeof slow !== 'string') taken++;
@@ -112,7 +114,9 @@ it('a table is read the same in both ways, damaged or not', { timeout: files * 1
   expect(Math.min(defaults, taken, files - taken)).toBeGreaterThan(files / 10);
 });
 
-it('a decimal comma counts in the end of a call with an unknown outcome, too', () => {
+it('a decimal comma counts in the end of a call with an unknown outcome, too', async () => {
   const rows = ['f;value;type;start_ms;end_ms', 'write;1;info;1;2,5', 'write;2;ok;3.5;4'];
-  expect(outcomeOf(rows.join('\n'))).toMatch(/^h:3: start_ms is 3.5, but other cells have a decimal comma/);
+  expect(await outcomeOf(rows.join('\n'))).toMatch(
+    /^h:3: start_ms is 3.5, but other cells have a decimal comma/,
+  );
 });

@@ -105,7 +105,7 @@ function lineEndsIn(text: string): number {
 }
 
 /** A stray quote in a comment must not hide the rows below it. */
-function isComment({ cells }: Row): boolean {
+export function isComment({ cells }: Row): boolean {
   return /^(?:#|\/\/|```)/.test(cells[0] ?? '') && lineEndsIn(cells.join()) === 0;
 }
 

@@ -70,21 +70,29 @@ export class TimeReader {
   }
 
   #date(text: string, name: string, line: number): bigint | undefined {
-    const [whole, date = '', minutes = '', seconds = '00', fraction = '', zone] = dated.exec(text) ?? [];
-    if (whole === undefined) return undefined;
-    this.#hasZones ??= zone !== undefined;
-    if (this.#hasZones !== (zone !== undefined)) {
+    const date = parseDate(text);
+    if (date === undefined) return undefined;
+    this.#hasZones ??= date.hasZone;
+    if (this.#hasZones !== date.hasZone) {
       throw new FormatError(
-        `${name} is ${bare(text)}, but ${zone === undefined ? 'other timestamps have a time zone' : 'other timestamps have no time zone'}; use one format throughout`,
+        `${name} is ${bare(text)}, but other timestamps have ${date.hasZone ? 'no' : 'a'} time zone; use one format throughout`,
         { line },
       );
     }
-    const day = date.includes('.') ? date.split('.').reverse().join('-') : date.replaceAll('/', '-');
-    const millis = Date.parse(`${day}T${minutes}:${seconds}Z`);
-    if (Number.isNaN(millis) || new Date(millis).toISOString().slice(0, 10) !== day) return undefined;
-    const minutesAhead = offsetOf(zone);
-    return BigInt(millis - minutesAhead * 60_000) * 1_000_000n + BigInt(fraction.padEnd(9, '0').slice(0, 9));
+    return date.nanos;
   }
+}
+
+/** A date with a time of day, in nanoseconds since 1970. One without a zone counts as UTC. */
+export function parseDate(text: string): { readonly nanos: bigint; readonly hasZone: boolean } | undefined {
+  const [whole, date = '', minutes = '', seconds = '00', fraction = '', zone] = dated.exec(text) ?? [];
+  if (whole === undefined) return undefined;
+  const day = date.includes('.') ? date.split('.').reverse().join('-') : date.replaceAll('/', '-');
+  const millis = Date.parse(`${day}T${minutes}:${seconds}Z`);
+  if (Number.isNaN(millis) || new Date(millis).toISOString().slice(0, 10) !== day) return undefined;
+  const utcMillis = millis - offsetOf(zone) * 60_000;
+  const nanos = BigInt(utcMillis) * 1_000_000n + BigInt(fraction.padEnd(9, '0').slice(0, 9));
+  return { nanos, hasZone: zone !== undefined };
 }
 
 /** The offset from UTC in minutes. */
