@@ -79,7 +79,7 @@ export class TransactionLineReader {
       this.#readLines(this.#bytes.lastIndexOf(newline, this.#length - 1) + 1),
     );
     if (isFirst) this.#reserve(this.#totalBytes / chunk.length);
-    return isSupported;
+    return isSupported && this.#length <= MAX_LINE_BYTES;
   }
 
   /** `scale` is the ratio of the whole text's length to the length read so far. */
@@ -524,6 +524,9 @@ function tableFor(bytes: Buffer): TransactionTable | undefined {
   const match = /\[\s*(?::|")(append|w)["\s]/u.exec(bytes.toString('latin1', 0, 1 << 16));
   return match === null ? undefined : new TransactionTable(match[1] === 'append' ? 'lists' : 'registers');
 }
+
+/** Each chunk searches the unfinished line again, so a longer one is left to the general reader. */
+const MAX_LINE_BYTES = 2 ** 24;
 
 const READ = 0;
 const WRITE = 1;
