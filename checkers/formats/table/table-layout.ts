@@ -20,7 +20,8 @@ const minColumns = 3;
 export function layoutOf(text: string): TableLayout | undefined {
   const named = /^\s*"?sep=([^\s"])/i.exec(text.slice(0, 20))?.[1];
   const found = [...(named === undefined ? [] : [named]), ...separators]
-    .map((separator) => headerOf(uncommented(text), separator) ?? headerOf(text, separator))
+    .filter((separator) => text.includes(separator))
+    .map((separator) => commentedHeaderOf(text, separator) ?? headerOf(text, separator))
     .filter((layout) => layout !== undefined);
   return found.sort(
     (a, b) => a.header.line - b.header.line || b.header.cells.length - a.header.cells.length,
@@ -36,8 +37,8 @@ function headerOf(text: string, separator: string): TableLayout | undefined {
 }
 
 /** Some tools put a `#` before the header. */
-function uncommented(text: string): string {
-  return text.startsWith('#') ? text.slice(1) : text;
+function commentedHeaderOf(text: string, separator: string): TableLayout | undefined {
+  return text.startsWith('#') ? headerOf(text.slice(1), separator) : undefined;
 }
 
 /** Whether the columns describe a table with one operation or one event per row. */
