@@ -144,6 +144,10 @@ describe('a table', () => {
     });
   });
 
+  it('names its functions if no model has them all', async () => {
+    expect(await checkText(table('1,put,k,a,0,1', '2,gte,k,a,4,5'))).toContain('operations ("put", "gte")');
+  });
+
   it('has no line order to assume', async () => {
     const text = table('1,put,k,a,0,1', '2,get,k,a,4,5');
     expect(await verdictOf(text, '--assume time-order')).toBe('valid');

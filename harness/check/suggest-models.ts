@@ -8,6 +8,7 @@ import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { hasOperation, operationKinds } from '../../checkers/history/operation-kinds.ts';
 import { isJsonObject } from '../../checkers/json.ts';
+import { quoted } from '../../checkers/json-errors.ts';
 import { kvFunctions } from '../../checkers/objects/kv/kv-calls.ts';
 import { isEnvelope, replyOf } from '../../checkers/objects/kv/reading/read-reply.ts';
 import { hasCondition } from '../../checkers/objects/kv/reading/read-request.ts';
@@ -122,7 +123,14 @@ export function checkersOf(loaded: LoadedHistory): string {
   if (fitting.length > 0) return `allowed: ${fitting.join(', ')}`;
   return hasTransactions(loaded.history)
     ? 'no model supports its transactions; omit --model, or use --consistency'
-    : `no built-in model supports all of its operations; change them, ${mapAdvice}`;
+    : `no built-in model supports all of its operations (${functionsOf(loaded.history)}); change them, ${mapAdvice}`;
+}
+
+const maxNamedFunctions = 8;
+
+function functionsOf(history: History): string {
+  const names = [...new Set(operationKinds(history).map(({ f }) => quoted(f)))];
+  return (names.length > maxNamedFunctions ? [...names.slice(0, maxNamedFunctions), '…'] : names).join(', ');
 }
 
 /** Jepsen's workload for Kafka also has calls named txn, which send and poll. */
