@@ -31,7 +31,7 @@ export class FileDecoder {
     // The readers validate UTF-8 themselves, and name the line.
     const text = await peek(encoding === 'utf-8' ? whole : this.#transcode(whole, encoding));
     // Zero bytes are valid UTF-8, but no text begins with them.
-    if (text.beginning.includes(0)) throw this.#error(notText);
+    if (text.beginning.includes(0)) throw new HistoryFileError(this.#name, 1, notText);
     yield* text.whole;
   }
 
