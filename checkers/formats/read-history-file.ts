@@ -10,13 +10,12 @@ import { bare } from '../json-errors.ts';
 import { openFile } from '../open-file.ts';
 import { Reading } from '../readings/reading.ts';
 import { FileDecoder } from './decode-file.ts';
-import { LineEnds } from './line-ends.ts';
 import { EdnLines } from './lines/edn-lines.ts';
 import { JsonLines } from './lines/json-lines.ts';
 import { LogLines } from './lines/log-lines.ts';
 import { type LineFormat, OperationLines } from './lines/operation-lines.ts';
 import { readJsonItems } from './readers/read-json-items.ts';
-import { textOfBytes } from './readers/text-of-bytes.ts';
+import { requireStringSize, textOfBytes } from './readers/text-of-bytes.ts';
 import { Mapping } from './records/map-records.ts';
 import { formatToMap, readMappedLines, readMappedTable } from './records/map-text.ts';
 import { type FormatName, formatOf, leadingComments, maxDetectionBytes, titleOf } from './registry.ts';
@@ -26,6 +25,7 @@ import { withoutNullReads } from './rules/null-reads.ts';
 import { withoutVersions } from './rules/remove-versions.ts';
 import { readSessions } from './sessions/read-sessions.ts';
 import { readTable } from './table/read-table.ts';
+import { requireOneReading, withRereading } from './text-readings.ts';
 
 export { HistoryFileError } from '../history/history-file-error.ts';
 export type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
@@ -35,16 +35,17 @@ const MEMORY_CHECK_THRESHOLD_BYTES = 2 ** 28;
 /** Estimated memory still needed per byte read so far: checking 3 GB of text takes up to 5.6 GB. */
 const GROWTH_PER_BYTE = 0.5;
 
+const lineFeed = 10;
 const chunkBytes = 1024 * 1024;
 /** Estimated heap use of the parsed values for each byte of a chunk. */
 const HEAP_PER_BYTE = 4;
 
 /**
- * Reads a file of any size, in chunks. Throws a HistoryFileError for a file that cannot be read, and for a history that cannot be
- * checked.
+ * Reads a file of any size, in chunks. Throws a HistoryFileError for a file that cannot be read, or only in several ways,
+ * and for a history that cannot be checked.
  */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
-  return checkable(await readFileForConversion(path, options), path, options);
+  return requireOneReading(checkable(await readFileForConversion(path, options), path, options), path);
 }
 
 /**
@@ -86,7 +87,7 @@ export async function readHistory(
   name: string,
   options: ReadOptions = {},
 ): Promise<LoadedHistory> {
-  return checkable(await readForConversion(chunks, name, options), name, options);
+  return requireOneReading(checkable(await readForConversion(chunks, name, options), name, options), name);
 }
 
 /**
@@ -109,7 +110,7 @@ export async function readForConversion(
       requireHeapSpace(chunk.length * HEAP_PER_BYTE);
       source.push(chunk);
     }
-    return decoder.isTruncated ? finishTruncated(source) : source.end();
+    return decoder.isTruncated ? markTruncated(source.end({ isTruncated: true })) : source.end();
   } catch (error) {
     if (!isTooLarge(error)) throw error;
     const message = `is too large for the available memory: ${describeLimit(error as Error)}`;
@@ -128,18 +129,21 @@ function describeLimit({ message }: Error): string {
 }
 
 /** The history in the readable part of truncated compressed data. */
-function finishTruncated(source: Source): LoadedHistory {
-  const loaded = source.end({ isTruncated: true });
-  const notes = [...loaded.notes, 'the file is truncated; only the part that remains is checked'];
-  return { ...loaded, notes, truncated: loaded.truncated ?? { line: loaded.history.length + 1, text: '' } };
+function markTruncated(loaded: LoadedHistory): LoadedHistory {
+  const { history, notes, truncated = { line: history.length + 1, text: '' }, reread } = loaded;
+  return {
+    ...loaded,
+    notes: [...notes, 'the file is truncated; only the part that remains is checked'],
+    truncated,
+    ...(reread && { reread: (reading: Reading) => markTruncated(reread(reading)) }),
+  };
 }
 
 /** Parses a history from text. `name` is the file name for messages. Throws a HistoryFileError. */
 export function parseHistory(text: string, name: string, options: ReadOptions = {}): LoadedHistory {
   const source = new Source(name, options);
-  const lineEnds = new LineEnds();
-  for (const chunk of [lineEnds.convert(Buffer.from(text)), ...lineEnds.end()]) source.push(chunk);
-  return checkable(source.end(), name, options);
+  source.push(Buffer.from(text));
+  return requireOneReading(checkable(source.end(), name, options), name);
 }
 
 /** The history as checkers expect it. Throws a HistoryFileError if it cannot be checked. */
@@ -223,7 +227,10 @@ class Source {
       }
       this.#append(chunk);
       this.#format ??= this.#detectFormat(this.#bufferedBytes >= maxDetectionBytes);
-      if (this.#format !== undefined && isLineFormat(this.#format)) this.#openLines(this.#format);
+      // Only a table's fast path needs no string.
+      if (this.#format !== 'csv') requireStringSize(this.#bufferedBytes);
+      if (this.#format === undefined || !isLineFormat(this.#format)) return;
+      if (chunk.includes(lineFeed) && !hasCrLines(this.#beginning())) this.#openLines(this.#format);
     });
   }
 
@@ -243,10 +250,16 @@ class Source {
   }
 
   #takeBuffered(): Buffer {
-    const held = this.#buffer.subarray(0, this.#bufferedBytes);
+    const isConverted = this.#format !== 'csv' && hasCrLines(this.#beginning());
+    const asRead = this.#buffer.subarray(0, this.#bufferedBytes);
+    const held = isConverted ? Buffer.from(withLineFeeds(asRead.toString('latin1')), 'latin1') : asRead;
     this.#buffer = Buffer.alloc(0);
     if (!this.#isStrict && this.#format !== 'csv' && this.#format !== 'text') blankComments(held);
     return held;
+  }
+
+  #beginning(): string {
+    return this.#buffer.toString('utf8', 0, Math.min(this.#bufferedBytes, maxDetectionBytes));
   }
 
   #openLines(format: LineFormatName): OperationLines {
@@ -263,29 +276,29 @@ class Source {
     return this.#withErrorContext(() => {
       this.#format ??= this.#detectFormat(true) ?? 'jsonl';
       // Rows may be in any order, so the missing ones may be from any time.
+      const missingRows = 'the file is truncated, so rows are missing; copy it again';
       if (isTruncated && (this.#format === 'csv' || this.#format === 'sessions'))
-        throw new FormatError('the file is truncated, so rows are missing; copy it again');
+        throw new FormatError(missingRows);
       if (this.#map !== undefined && this.#format === 'sessions')
         throw new FormatError('--map needs a file of objects or rows');
-      const format = this.#format;
-      if (isLineFormat(format)) {
-        const lines = this.#lines ?? this.#openLines(format);
-        lines.end();
-        return lines.history.end(format);
-      }
-      const file = { bytes: this.#takeBuffered() };
-      const asked = new Reading();
-      const loaded = this.#readWhole(format, file, asked);
-      if (asked.open.size === 0) return loaded;
-      const reread = (reading: Reading): LoadedHistory => {
-        const answers = Array.from(asked.open, (id) => reading.assumes(id, asked.examples.get(id)));
-        const again = answers.includes(true)
-          ? this.#withErrorContext(() => this.#readWhole(format, file, reading))
-          : loaded;
-        return again.reread?.(reading) ?? again;
-      };
-      return { ...loaded, reread };
+      const loaded = isLineFormat(this.#format) ? this.#endLines(this.#format) : this.#endWhole(this.#format);
+      if (isTruncated && loaded.hasWholeOperations === true) throw new FormatError(missingRows);
+      return loaded;
     });
+  }
+
+  #endLines(format: LineFormatName): LoadedHistory {
+    const lines = this.#lines ?? this.#openLines(format);
+    lines.end();
+    return lines.history.endStreamed(format);
+  }
+
+  #endWhole(format: keyof typeof readers): LoadedHistory {
+    const file = { bytes: this.#takeBuffered() };
+    const firstPass = new Reading();
+    return withRereading(this.#readWhole(format, file, firstPass), firstPass, (reading) =>
+      this.#withErrorContext(() => this.#readWhole(format, file, reading)),
+    );
   }
 
   #readWhole(format: keyof typeof readers, file: { bytes: Buffer }, reading: Reading): LoadedHistory {
@@ -319,10 +332,19 @@ class Source {
   }
 
   #detectFormat(isWholeFile: boolean): FormatName | undefined {
-    const beginning = this.#buffer.toString('utf8', 0, Math.min(this.#bufferedBytes, maxDetectionBytes));
+    const beginning = withLineFeeds(this.#beginning());
     const format = formatOf(beginning, isWholeFile);
     return this.#map === undefined || format === undefined ? format : formatToMap(beginning, format);
   }
+}
+
+/** Such a file is not streamed, because the readers of lines look only for LF. */
+function hasCrLines(beginning: string): boolean {
+  return /^[^\r\n]*\r[^\n]/.test(beginning);
+}
+
+function withLineFeeds(text: string): string {
+  return text.replaceAll(/\r(?!\n)/g, '\n');
 }
 
 /** Replaces leading comments with spaces, so that the lines keep their numbers. */

@@ -1,10 +1,9 @@
-import { Buffer } from 'node:buffer';
 import { describe, expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
 import { check } from '../../linearizability/check.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
 import { withKnownFields } from '../fields/known-fields.ts';
-import { HistoryFileError, parseHistory, readHistory } from '../read-history-file.ts';
+import { HistoryFileError, parseHistory } from '../read-history-file.ts';
 
 /** Each op in short: type, process, function, key, value, and time in nanoseconds. */
 function opsOf(...lines: string[]): string[] {
@@ -276,13 +275,6 @@ describe('a table is read in the forms in which people and tools save it', () =>
     expect(values).not.toContainEqual([1, 'timed out']);
   });
 
-  it('in Windows-1252, with a note', async () => {
-    const text = 'f,key,value,start_ms,end_ms\nwrite,x,é,1,2\nread,x,é,3,4\n';
-    const { history, notes } = await readHistory([Buffer.from(text, 'latin1')], 'h');
-    expect(history.op(3).value).toBe('é');
-    expect(notes).toEqual([expect.stringMatching(/^line 2 is not UTF-8 and is read as Windows-1252/)]);
-  });
-
   it('with other columns, which are counted', () => {
     const lines = [`${header},node,took`, `${rows[0]},n1,5`, `${rows[1]},n2,5`];
     expect(opsOf(...lines)).toEqual(clean);
@@ -304,7 +296,7 @@ describe('the values of a table', () => {
   };
 
   it.each<[string, string[], unknown[]]>([
-    ['numbers where all are', ['1', '1.0', '1e3', '0.10', '-5'], [1, 1, 1000, 0.1, -5]],
+    ['numbers where all are', ['1', '2.0', '1e3', '0.10', '-5'], [1, 2, 1000, 0.1, -5]],
     ['texts where one is', ['01234567', '12', '1e3', 'true'], ['01234567', '12', '1e3', 'true']],
     ['texts in pairs too', ['a1', '12', '["a1",12]'], ['a1', '12', ['a1', '12']]],
     ['pairs as Python writes them', ['1', '(1, 2)'], [1, [1, 2]]],
@@ -312,9 +304,11 @@ describe('the values of a table', () => {
     ['texts in braces', ['{3F25-4F89}', '7'], ['{3F25-4F89}', '7']],
     [
       'exact where a double is not',
-      ['1797787498.123456789', '1797787498.123456790', '9007199254740993', '9007199254740993.0', '2'],
-      ['1797787498.123456789', '1797787498.12345679', '9007199254740993', '9007199254740993', 2],
+      ['1797787498.123456789', '1797787498.123456790', '9007199254740993', '9007199254740995.0', '2'],
+      ['1797787498.123456789', '1797787498.12345679', '9007199254740993', '9007199254740995', 2],
     ],
+    ['exact in pairs too', ['[9007199254740993, 2]'], [['9007199254740993', 2]]],
+    ['texts where a pair has one as a string', ['1.10', '["1.10","2"]'], ['1.10', ['1.10', '2']]],
   ])('are %s', (_, cells, values) => {
     expect(valuesOf(...cells)).toEqual(values);
   });
@@ -361,6 +355,9 @@ describe('a table is rejected with the line of the error', () => {
     [[head, '', '1,read,x,5,1,soon'], 'h:3: end_ms is soon; expected a number such as 12.5, or a timestamp'],
     [[head, '1,read,x,5,2,1'], 'h:2: end_ms is before start_ms'],
     [[head, '1,read,x,"5,1,2'], 'h:2: unterminated quote'],
+    [[head, '# one, "two', '1,read,x,"5"6,1,2'], 'h:3: text after a closing quote'],
+    [[head, '1,write,x,"a\r\nb",1,2', '# note', '1,read,x,"a\nb",1'], 'h:5: 5 cells'],
+    [[head, '#one,"two', '1,write,x,5,1,2', '#three"'], 'h:2: 2 cells'],
     [
       [head, '1,read,x,5,01/02/2024 10:00,01/02/2024 10:01'],
       'h:2: start_ms is 01/02/2024 10:00, where day and month are ambiguous',

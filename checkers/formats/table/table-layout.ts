@@ -1,9 +1,8 @@
 // Finds the header of a table and the separator of its cells. A title, comments and the line `sep=;` of a spreadsheet may
 // precede the header.
 
-import { FormatError } from '../../history/history-file-error.ts';
 import { columnsOf, type TableColumns } from './table-columns.ts';
-import { type Row, rowsOf } from './table-rows.ts';
+import { firstRows, type Row } from './table-rows.ts';
 
 export interface TableLayout {
   readonly separator: string;
@@ -21,7 +20,8 @@ const minColumns = 3;
 export function layoutOf(text: string): TableLayout | undefined {
   const named = /^\s*"?sep=([^\s"])/i.exec(text.slice(0, 20))?.[1];
   const found = [...(named === undefined ? [] : [named]), ...separators]
-    .map((separator) => headerOf(uncommented(text), separator) ?? headerOf(text, separator))
+    .filter((separator) => text.includes(separator))
+    .map((separator) => commentedHeaderOf(text, separator) ?? headerOf(text, separator))
     .filter((layout) => layout !== undefined);
   return found.sort(
     (a, b) => a.header.line - b.header.line || b.header.cells.length - a.header.cells.length,
@@ -29,23 +29,16 @@ export function layoutOf(text: string): TableLayout | undefined {
 }
 
 function headerOf(text: string, separator: string): TableLayout | undefined {
-  let above = 0;
-  try {
-    for (const row of rowsOf(text, separator)) {
-      const columns = row.cells.length < minColumns ? undefined : columnsOf(row.cells);
-      if (columns !== undefined && isHistory(columns)) return { separator, header: row, columns };
-      if (++above > maxRowsAbove) return undefined;
-    }
-  } catch (error) {
-    // Text above the table, or a row that the end of the text cuts off, may be malformed.
-    if (!(error instanceof FormatError)) throw error;
+  for (const row of firstRows(text, separator, maxRowsAbove + 1)) {
+    const columns = row.cells.length < minColumns ? undefined : columnsOf(row.cells);
+    if (columns !== undefined && isHistory(columns)) return { separator, header: row, columns };
   }
   return undefined;
 }
 
 /** Some tools put a `#` before the header. */
-function uncommented(text: string): string {
-  return text.startsWith('#') ? text.slice(1) : text;
+function commentedHeaderOf(text: string, separator: string): TableLayout | undefined {
+  return text.startsWith('#') ? headerOf(text.slice(1), separator) : undefined;
 }
 
 /** Whether the columns describe a table with one operation or one event per row. */
