@@ -25,7 +25,7 @@ import { withoutNullReads } from './rules/null-reads.ts';
 import { withoutVersions } from './rules/remove-versions.ts';
 import { readSessions } from './sessions/read-sessions.ts';
 import { readTable } from './table/read-table.ts';
-import { requireOneReading, withRereading } from './text-readings.ts';
+import { assumedReading, withRereading } from './text-readings.ts';
 
 export { HistoryFileError } from '../history/history-file-error.ts';
 export type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
@@ -45,7 +45,7 @@ const HEAP_PER_BYTE = 4;
  * and for a history that cannot be checked.
  */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
-  return requireOneReading(checkable(await readFileForConversion(path, options), path, options), path);
+  return checkable(assumedReading(await readFileForConversion(path, options), path, options), path, options);
 }
 
 /**
@@ -87,7 +87,11 @@ export async function readHistory(
   name: string,
   options: ReadOptions = {},
 ): Promise<LoadedHistory> {
-  return requireOneReading(checkable(await readForConversion(chunks, name, options), name, options), name);
+  return checkable(
+    assumedReading(await readForConversion(chunks, name, options), name, options),
+    name,
+    options,
+  );
 }
 
 /**
@@ -143,7 +147,7 @@ function markTruncated(loaded: LoadedHistory): LoadedHistory {
 export function parseHistory(text: string, name: string, options: ReadOptions = {}): LoadedHistory {
   const source = new Source(name, options);
   source.push(Buffer.from(text));
-  return requireOneReading(checkable(source.end(), name, options), name);
+  return checkable(assumedReading(source.end(), name, options), name, options);
 }
 
 /** The history as checkers expect it. Throws a HistoryFileError if it cannot be checked. */

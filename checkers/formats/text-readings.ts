@@ -1,8 +1,9 @@
-// The text of a file may have several readings. `faultline check` checks each, and whatever returns a single history refuses the file.
+// The text of a file may have several readings. `faultline check` checks each, and whatever returns a single history needs an answer.
 
 import { HistoryFileError } from '../history/history-file-error.ts';
-import type { LoadedHistory } from '../history/history-reader.ts';
-import { type QuestionId, questionOf } from '../readings/questions.ts';
+import type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
+import { quoted } from '../json-errors.ts';
+import { type Answers, assumeWords, questionOf } from '../readings/questions.ts';
 import { Reading } from '../readings/reading.ts';
 
 /** Adds `reread` if the first pass, which gave `loaded`, left questions open. */
@@ -20,20 +21,40 @@ export function withRereading(
   return { ...loaded, reread };
 }
 
-/** Throws a HistoryFileError that asks the first open question. `name` is the file name for messages. */
-export function requireOneReading(loaded: LoadedHistory, name: string): LoadedHistory {
-  const reading = new Reading();
-  loaded.reread?.(reading);
-  const id = reading.open.values().find((each) => isReadable(loaded, each));
-  if (id === undefined) return loaded;
-  const { text, fix } = questionOf(id);
-  const message = `${reading.examples.get(id)}: ${text} ${fix}, or use faultline check, which tries both`;
+/** The reading that `assume` selects. Throws a HistoryFileError that asks the first question left open. `name` is the file name for messages. */
+export function assumedReading(
+  loaded: LoadedHistory,
+  name: string,
+  { assume = [] }: ReadOptions,
+): LoadedHistory {
+  const settled = answersOf(assume, name);
+  const reading = new Reading([], settled);
+  const read = loaded.reread?.(reading) ?? loaded;
+  const id = reading.open.values().find((each) => isReadable(loaded, new Reading([each], settled)));
+  if (id === undefined) return read;
+  const { text, answers } = questionOf(id);
+  const message = `${reading.examples.get(id)}: ${text} Assume ${answers.join(' or ')}, or use faultline check, which tries both`;
   throw new HistoryFileError(name, undefined, message);
 }
 
-function isReadable({ reread }: LoadedHistory, alternative: QuestionId): boolean {
+function answersOf(words: readonly string[], name: string): Answers {
+  const known = new Map(
+    assumeWords()
+      .entries()
+      .filter(([, [id]]) => questionOf(id).isAboutText),
+  );
+  const answers = words.map((word) => {
+    const answer = known.get(word);
+    if (answer !== undefined) return answer;
+    const message = `cannot assume ${quoted(word)}; allowed: ${[...known.keys()].join(', ')}`;
+    throw new HistoryFileError(name, undefined, message);
+  });
+  return Object.fromEntries(answers);
+}
+
+function isReadable({ reread }: LoadedHistory, alternative: Reading): boolean {
   try {
-    reread?.(new Reading([alternative]));
+    reread?.(alternative);
     return true;
   } catch (error) {
     if (error instanceof HistoryFileError) return false;

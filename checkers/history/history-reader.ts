@@ -50,6 +50,8 @@ export interface ReadOptions {
   readonly nullIsValue?: boolean | undefined;
   /** For custom models: keeps unknown columns as fields, and accepts Porcupine's `Input` and `Output`. */
   readonly keepsFields?: boolean | undefined;
+  /** For a text with two readings: the answers, as for `--assume`, such as `line-order`. */
+  readonly assume?: readonly string[] | undefined;
   /** Detected by default. */
   readonly format?: FormatName | undefined;
   /** Whether client values are `[key, value]` pairs. Detected by default. */

@@ -12,8 +12,8 @@ export interface Question {
   readonly assumption: string;
   /** When the alternative is tried: by default only after a violation, because the manual defines the other answer. */
   readonly isTried?: 'always' | 'without a violation';
-  /** For a question about the text itself: how to change the file so that it does not come up. */
-  readonly fix?: string;
+  /** It comes up while the file is read, whatever checks its calls. */
+  readonly isAboutText?: true;
 }
 
 const table = {
@@ -44,6 +44,7 @@ const table = {
     answers: ['false-is-failure', 'false-is-absent'],
     assumption: 'a read with ok false found nothing',
     isTried: 'without a violation',
+    isAboutText: true,
   },
   markersAreAbsent: {
     text: 'does it mean that the call found nothing?',
@@ -73,34 +74,34 @@ const table = {
     answers: ['line-order', 'time-order'],
     assumption: 'the times give the order of events',
     isTried: 'always',
-    fix: 'Sort the lines by time, or give each an increasing index to keep their order',
+    isAboutText: true,
   },
   rowsAreUnordered: {
     text: 'were they made in the order of their rows?',
     answers: ['rows-in-order', 'rows-unordered'],
     assumption: "a client's calls at one instant may have been made in any order",
-    fix: 'Give them different times, or different processes if they may have been concurrent',
+    isAboutText: true,
   },
   markedRowsAreData: {
     text: 'is that row a comment, or an operation?',
     answers: ['marked-rows-are-comments', 'marked-rows-are-data'],
     assumption: 'a whole row that begins with # or // is an operation',
     isTried: 'always',
-    fix: 'Delete the row if it is a comment, and otherwise put another column first',
+    isAboutText: true,
   },
   numbersAreText: {
     text: 'are they one value, or different strings?',
     answers: ['cells-are-numbers', 'cells-are-text'],
     assumption: 'the values are strings',
     isTried: 'always',
-    fix: 'Spell each value in one way, or write a string as """1.10"""',
+    isAboutText: true,
   },
   spacesAreText: {
     text: 'is the space part of it?',
     answers: ['spaces-are-padding', 'spaces-are-text'],
     assumption: 'spaces around a key or a value are part of it',
     isTried: 'always',
-    fix: 'Remove the space, or put the cell in quotes',
+    isAboutText: true,
   },
   queue: {
     text: 'are push and pop the calls of a stack or of a queue?',

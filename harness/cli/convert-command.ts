@@ -5,7 +5,7 @@ import { realpath, stat } from 'node:fs/promises';
 import { readFileForConversion, readForConversion } from '../../checkers/formats/read-history-file.ts';
 import { type WrittenFormat, writtenFormats } from '../../checkers/formats/registry.ts';
 import { withoutVersions } from '../../checkers/formats/rules/remove-versions.ts';
-import { requireOneReading } from '../../checkers/formats/text-readings.ts';
+import { assumedReading } from '../../checkers/formats/text-readings.ts';
 import { writeHistory } from '../../checkers/formats/write-history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { ignoredText } from '../../checkers/ignored.ts';
@@ -13,6 +13,7 @@ import { requestedMapper } from '../check/requested-mapper.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../core/exit-codes.ts';
 import { openAtomically } from '../core/write-atomically.ts';
+import { separated } from '../plan/flags/flag-values.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { ConvertArguments } from './arguments/check-arguments.ts';
@@ -31,12 +32,14 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
   const options = { format: args.format, keyed: args.keyed, map: await requestedMapper(args.map) };
   using waiting = new StatusLine();
   waiting.wait(`converting ${inputName(from)} …`);
-  const asFound =
+  const text =
     from === standardStream
       ? await readForConversion(process.stdin, 'stdin', options)
       : await readFileForConversion(from, options);
-  // The new file would have only one of the readings.
-  requireOneReading(asFound, inputName(from));
+  // The new file has only one of the readings.
+  const asFound = assumedReading(text, inputName(from), {
+    assume: args.assume === undefined ? [] : separated(args.assume),
+  });
   const loaded = to === 'jsonl' ? withVersionsResolved(asFound, args) : asFound;
   for (const note of notesOn(inputName(from), loaded, to)) waiting.print(note);
   const chunks = inChunks(writeHistory(loaded.history, to));

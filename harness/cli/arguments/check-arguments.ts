@@ -37,6 +37,7 @@ export const convertSyntax = {
   flags: {
     to: choice('output format, if the file extension does not imply it', writtenFormats),
     force: toggle('overwrite an existing file'),
+    assume: text('how to read an input that has two readings, such as line-order'),
     ...readFlags,
   },
 };

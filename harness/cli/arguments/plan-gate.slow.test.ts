@@ -69,7 +69,9 @@ async function planWithThreshold() {
 
 it("a gate's threshold turns nothing off", async () => {
   const { stdout, stderr } = await planWithThreshold();
-  expect(stderr).toContain('Faultline adds to 2 tests: failover, early-timeouts, late-faults, write-once-keys,');
+  expect(stderr).toContain(
+    'Faultline adds to 2 tests: failover, early-timeouts, late-faults, write-once-keys,',
+  );
   expect(stdout + stderr).not.toMatch(/failover-timeout/);
   expect(stdout).toMatch(/ fuzz .*--without laps/);
 });
