@@ -32,6 +32,8 @@ export type ViolationShape =
   | 'lost-append'
   | 'appended-twice'
   | 'torn-read'
+  /** The key's history is valid if one call took effect twice. */
+  | 'applied-twice'
   /** For transactions. */
   | 'cycle';
 
@@ -189,6 +191,10 @@ export interface Counterexample {
   readonly mayBeLost?: boolean;
   /** The shape that it would have if the history showed the missed data still gone after another write. */
   readonly suspectedLoss?: ViolationShape;
+  /** The id of a call with whose second execution the key's history is valid, if one was found. */
+  readonly repeated?: number;
+  /** For `applied-twice`: the shapes that it would have otherwise. A gate that accepts one of them accepts it too. */
+  readonly symptoms?: readonly ViolationShape[];
   /** The observations in chronological order, one sentence each. */
   readonly observed: readonly string[];
   /** Why no order explains them, one clause each: the order that real time forces, and what contradicts it. */

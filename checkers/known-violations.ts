@@ -26,7 +26,7 @@ export function losesAcknowledgedWrite(violation: Counterexample): boolean {
   return isLoss(violation) && (shape === 'lost-write' || operations.some(isAcknowledgedWrite));
 }
 
-type Shaped = Pick<Counterexample, 'shape'>;
+type Shaped = Pick<Counterexample, 'shape' | 'symptoms'>;
 
 /** Whether there are violations, and each is of a `known` kind or a symptom of one. */
 export function areExplained(violations: readonly Shaped[], known: readonly string[]): boolean {
@@ -42,11 +42,15 @@ export function withoutUnnamedStaleReads<Violation extends Shaped>(
   known: readonly string[],
 ): readonly Violation[] {
   const hasStaleRead = known.includes('stale-read') && violations.some(({ shape }) => shape === 'stale-read');
-  return hasStaleRead ? violations.filter(({ shape }) => shape !== 'other') : violations;
+  return hasStaleRead ? violations.filter((each) => !shapesOf(each).includes('other')) : violations;
 }
 
-export function isExplained({ shape }: Shaped, known: readonly string[]): boolean {
-  return known.some((kind) => isSymptomOf(kind, shape));
+export function isExplained(violation: Shaped, known: readonly string[]): boolean {
+  return known.some((kind) => shapesOf(violation).some((shape) => isSymptomOf(kind, shape)));
+}
+
+function shapesOf({ shape, symptoms = [] }: Shaped): readonly ViolationShape[] {
+  return [shape, ...symptoms];
 }
 
 /** An old value shows in several ways. After a loss, any later result can be wrong, but no value can come from nowhere. */

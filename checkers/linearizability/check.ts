@@ -3,6 +3,7 @@
 
 import { type Budget, type CheckResult, withDeadline } from '../checker.ts';
 import { areKnown } from '../consistency/missing-data.ts';
+import type { Counterexample } from '../counterexample.ts';
 import { reconcileKeyings, unsplitTimeoutMs } from '../custom-model/missing-keyed.ts';
 import { modelGuard, stuckModelText } from '../custom-model/model-guard.ts';
 import type { History } from '../history/history.ts';
@@ -69,9 +70,12 @@ export async function check<State>(
   }
   const assumptionModel = options.assumptions === true ? model : undefined;
   // Loaded lazily, because most histories are valid.
-  const { counterexamples, ...extent } = verdicts.some(({ decision }) => decision.validity === 'invalid')
+  const { counterexamples: explained, ...extent } = verdicts.some(
+    ({ decision }) => decision.validity === 'invalid',
+  )
     ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumptionModel)
     : { counterexamples: [] };
+  const counterexamples = await withRepeats(history, model, verdicts, explained, budget, options);
   const hidden = areKnown(history, counterexamples, known)
     ? await lookBehindKnown(history, model, verdicts, budget, options)
     : undefined;
@@ -93,6 +97,26 @@ export async function check<State>(
     options,
   );
   return reconcileKeyings(result, validityOf(unsplit));
+}
+
+/** A repeat must also explain the failed calls that the model checks last, which the verdicts of an invalid history lack. */
+async function withRepeats<State>(
+  history: History,
+  model: Model<State>,
+  verdicts: readonly Verdict<State>[],
+  violations: readonly Counterexample[],
+  budget: Budget,
+  { nilReads }: CheckOptions,
+): Promise<readonly Counterexample[]> {
+  if (violations.length === 0) return violations;
+  const withFailures = model.checksFailuresLast ? history.readingFailures(model) : history;
+  const whole =
+    withFailures === history
+      ? { subhistories: verdicts.map(({ subhistory }) => subhistory) }
+      : partitionRecorded(withFailures, model, budget, nilReads);
+  if ('refusal' in whole) return violations;
+  const { nameRepeats } = await import('./repeats/name-repeats.ts');
+  return nameRepeats(history, whole.subhistories, violations, budget);
 }
 
 /** Reads are ignored while refusals are checked, since a stale one would make a correct refusal look wrong. */
@@ -160,18 +184,26 @@ async function checkKeys<State>(
   return checkEachKey(withFailures, model, budget, options);
 }
 
+function partitionRecorded<State>(
+  recorded: History,
+  model: Model<State>,
+  budget: Budget,
+  nilReads: CheckOptions['nilReads'],
+): Partition<State> | { readonly refusal: string } {
+  const known = nilReads === 'unknown' ? withoutNilReads(recorded) : recorded;
+  const history = model.readsFields === true ? known.withFields() : known;
+  return modelGuard(model, budget)(() => partition(history, model)) ?? { refusal: stuckModelText };
+}
+
 async function checkEachKey<State>(
   recorded: History,
   model: Model<State>,
   budget: Budget,
   { nilReads, algorithm, threads: allowed }: KeyOptions,
 ): Promise<KeyOutcome<State>> {
-  const known = nilReads === 'unknown' ? withoutNilReads(recorded) : recorded;
-  const guard = modelGuard(model, budget);
-  const partitioned = guard(() =>
-    partition(model.readsFields === true ? known.withFields() : known, model),
-  ) ?? { refusal: stuckModelText };
+  const partitioned = partitionRecorded(recorded, model, budget, nilReads);
   if ('refusal' in partitioned) return partitioned;
+  const guard = modelGuard(model, budget);
   // Smallest first, so that a key that exhausts the budget leaves as few other keys undecided as possible.
   const subhistories = [...partitioned.subhistories].sort((a, b) => a.size - b.size);
   const queue = new KeyQueue(subhistories, budget, algorithm);

@@ -275,7 +275,28 @@ const errorCode = pattern(
       call.reply?.error?.code === code,
 );
 
+/** That the history is valid with the repeat is compared with brute force in `checkers/linearizability/repeats/`. */
+function mayBeRepeated({ culprit }: Evidence, call: RecordedCall): boolean {
+  return call.f !== 'read' && call.start < culprit.end;
+}
+
+/** `this history` claims more than `the history of this key`. */
+const scope = pattern(/this history|the history of this key/, ([text], { all, calls }) =>
+  text !== 'this history' || all.every((call) => calls.includes(call) || !isOk(call)) ? true : undefined,
+);
+
+const twice = pattern(
+  /took effect twice|was executed twice/,
+  ([text]) =>
+    ({ outcome }: RecordedCall) =>
+      (outcome === 'fail') === (text === 'was executed twice'),
+);
+
 export const sharedHeadlines: readonly Form[] = [
+  form`call applied twice: ${acted}; ${scope} is valid if ${noun} by ${actor} ${twice}`(
+    (evidence, wrong, _scope, call, by, fits) =>
+      wrong === evidence.culprit && by === call && fits(call) && mayBeRepeated(evidence, call),
+  ),
   form`failed operation took effect: ${acted}, though ${noun} by ${actor} had failed${errorCode}`(
     (_, read, failed, by, isCodeOf) =>
       by === failed &&
@@ -309,6 +330,9 @@ export function returns({ result }: RecordedCall, text: string): boolean {
 }
 
 export const sharedReasons: readonly Form[] = [
+  form`${scope} is valid if ${numberedNoun} ${twice}${oneOf('', '; look for a retry in the client or between the nodes')}`(
+    (evidence, _scope, call, fits) => fits(call) && mayBeRepeated(evidence, call),
+  ),
   form`${numberedNoun} comes before ${numberedNoun}, because it had completed at ${time} and the other began at ${time}`(
     (_, a, b, isEnd, isStart) => precedes(a, b) && isEnd(a.endTime) && isStart(b.startTime),
   ),
@@ -385,8 +409,9 @@ function hasLabel(call: RecordedCall, label: string): boolean {
   const request =
     f === 'cas' ? `cas ${show(from)} ⇒ ${show(to)}` : argument === undefined ? f : `${f} ${show(argument)}`;
   const isPlain = f !== 'read' && (result === undefined || show(result) === show(argument));
+  const isEmpty = (f === 'dequeue' || f === 'pop') && result === undefined;
   const answer = {
-    ok: isPlain ? 'ok' : (JSON.stringify(result) ?? 'absent'),
+    ok: isEmpty ? 'empty' : isPlain ? 'ok' : (JSON.stringify(result) ?? 'absent'),
     fail: reply?.found === undefined ? 'failed' : `found ${show(reply.found.value)}`,
     info: 'unknown',
   }[outcome];

@@ -10,6 +10,7 @@ import type { Operation } from '../../history/operation.ts';
 import { staleDataShapes } from '../../known-violations.ts';
 import { checkSubhistory } from '../check-subhistory.ts';
 import type { Verdict } from '../key-queue.ts';
+import { nameRepeats } from '../repeats/name-repeats.ts';
 import { shrink } from '../shrink/shrink.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { explain } from './explain.ts';
@@ -46,6 +47,8 @@ function searchKey<State>(
     if (decision.validity !== 'invalid') return decision.validity === 'valid' ? 'nothing' : 'undecided';
     const shrunk = shrink(rest, decision, budget);
     const found = explain({ history, model, key, all, size, shrunk });
+    // With the repeat the whole key is valid, so it hides nothing else.
+    if (rest === whole && isKnownRepeat(known, history, whole, found, budget)) return 'nothing';
     const reads = shrunk.operations.filter(isRead);
     if (!areKnown(history, [found], reads.length > 0 ? known : withoutStaleKinds(known, found))) return found;
     // An acknowledged write is forgotten last, since a later read may show that it is lost.
@@ -56,6 +59,19 @@ function searchKey<State>(
       .flatMap((each) => (forgotten.some(({ id }) => id === each.id) ? withUnknownOutcome(each) : each));
     rest = subhistoryOf(model, operations, key);
   }
+}
+
+function isKnownRepeat<State>(
+  known: readonly string[],
+  history: History,
+  subhistory: Subhistory<State>,
+  found: Counterexample,
+  budget: Budget,
+): boolean {
+  return (
+    known.includes('applied-twice') &&
+    nameRepeats(history, [subhistory], [found], budget).some(({ shape }) => shape === 'applied-twice')
+  );
 }
 
 /** Stale reads do not explain a violation that takes no read. */

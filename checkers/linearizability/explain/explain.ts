@@ -7,7 +7,7 @@ import { modelGuard } from '../../custom-model/model-guard.ts';
 import { countSharedFaults } from '../../faults/shared-faults.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
-import { type Json, sameValue } from '../../json.ts';
+import type { Json } from '../../json.ts';
 import { lostDataShapes, staleDataShapes } from '../../known-violations.ts';
 import type { Model } from '../../model.ts';
 import { operationRef } from '../../operation-reference.ts';
@@ -26,6 +26,7 @@ import { findLoss } from './find-loss.ts';
 import { firstReadOfLoss } from './first-read.ts';
 import { longestOrders } from './longest-orders.ts';
 import { MAX_STALEST_READ_OPERATIONS, oldestRead, type StaleRead } from './oldest-read.ts';
+import { withoutEcho } from './without-echo.ts';
 import { firstAndLast, type Proof, wrongResults } from './wrong-results.ts';
 
 const MAX_EXPLAINED_KEYS = 5;
@@ -253,21 +254,11 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
   };
 }
 
-/**
- * Clients often record the value of a call as its result as well. Where the model expects no answer, the explanation
- * must not present it as one.
- */
 function withoutRepeatedValues<State>(input: ExplanationInput<State>): ExplanationInput<State> {
   if (input.model.mayRepeat !== undefined) return input;
   const { all, shrunk } = input;
   // Explanations compare operations by identity, so each has one copy.
-  const plain = new Map(
-    shrunk.operations.map((operation) => {
-      const { id, call, result } = operation;
-      const repeats = call.value !== undefined && sameValue(result?.value, call.value);
-      return [id, repeats && result?.mismatch !== true ? { ...operation, result: {} } : operation];
-    }),
-  );
+  const plain = new Map(shrunk.operations.map((each) => [each.id, withoutEcho(input.model, each)]));
   const plainOf = (operation: Operation): Operation => plain.get(operation.id) ?? operation;
   const operations = shrunk.operations.map(plainOf);
   return {

@@ -5,6 +5,7 @@ import { budget } from '../../../checkers/checker.ts';
 import { withMissingData } from '../../../checkers/consistency/missing-data.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { linearizable } from '../../../checkers/linearizability/linearizable.ts';
+import { scripted } from '../../../checkers/linearizability/testing/history-script.fixture.ts';
 import { LocalReadStore } from '../../../checkers/linearizability/testing/local-reads.fixture.ts';
 import { casRegister } from '../../../checkers/objects/register/cas-register-model.ts';
 import { sampleSize } from '../../../checkers/sample-size.fixture.ts';
@@ -78,6 +79,24 @@ it.each([
   const violations = [{ shape: 'stale-read', suspectedLoss: 'lost-write', sentence: 'missing write' }];
   const entries = [{ signature, reason: 'known', until: day }];
   expect(acceptanceOf({ violations }, entries, day).isAccepted).toBe(isAccepted);
+});
+
+it.each([
+  ['applied-twice', true],
+  ['other', true],
+  ['lost-write', false],
+])('an entry for %s accepts a delete that was applied twice: %s', async (signature, isAccepted) => {
+  const history = scripted(`
+    0 invoke write 1
+    0 ok write 1
+    1 invoke delete
+    0 invoke read
+    0 ok read absent
+    0 invoke write 2
+    0 ok write 2
+    0 invoke read
+    0 ok read absent`);
+  expect(await gate(history, [signature])).toMatchObject({ isAccepted, signatures: ['applied-twice'] });
 });
 
 describe.each(['run', 'file'])('in a %s', (source) => {

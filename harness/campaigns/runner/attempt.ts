@@ -31,6 +31,8 @@ export const violationShape = v.object({
   ),
   /** For data that is only missing: the shape of its loss. */
   suspectedLoss: optional(v.string()),
+  /** For a call that was applied twice: the shapes that it would have otherwise. */
+  symptoms: optional(v.pipe(v.array(v.string()), v.readonly())),
   sentence: v.string(),
 });
 
@@ -73,7 +75,7 @@ export const attemptShape = v.object({
 export type RunOutcome = Readonly<v.InferOutput<typeof outcomeShape>>;
 export type Attempt = Readonly<v.InferOutput<typeof attemptShape>>;
 export type Violation = Readonly<v.InferOutput<typeof violationShape>>;
-export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'suspectedLoss'>;
+export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'suspectedLoss' | 'symptoms'>;
 
 interface CheckedPart {
   readonly validity?: Validity;
@@ -136,6 +138,12 @@ export function hasSignature(violation: ViolationName, signature: string): boole
   return signatureOf(violation) === signature;
 }
 
+/** Whether one of these kinds and signatures names the violation, or a symptom of it. */
+export function isNamedIn(names: readonly string[], violation: ViolationName): boolean {
+  const { shape, symptoms = [] } = violation;
+  return names.some((name) => name === shape || hasSignature(violation, name) || symptoms.includes(name));
+}
+
 export function isWrongResult({ shape = 'other' }: ViolationName): boolean {
   return namesWrongResult(shape);
 }
@@ -165,10 +173,10 @@ export function violationsOf(
   name = 'other',
 ): readonly Violation[] {
   const found = [
-    ...counterexamples.map(({ key, shape, sentence, evidence, suspectedLoss }) => {
+    ...counterexamples.map(({ key, shape, sentence, evidence, suspectedLoss, symptoms }) => {
       const { shape: kind, signature } = counterexampleName({ shape, evidence });
       const event = evidence?.watch && wrongEvent(evidence.watch);
-      return { ...defined({ key, shape: kind, signature, event, suspectedLoss }), sentence };
+      return { ...defined({ key, shape: kind, signature, event, suspectedLoss, symptoms }), sentence };
     }),
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),
   ];

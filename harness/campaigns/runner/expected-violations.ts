@@ -99,12 +99,14 @@ export function acceptanceNote({ until, reason }: ExpectedViolation): string {
   return `accepted until ${until}: ${reason}`;
 }
 
-/** Compares only the kind and the signature. An entry for a loss also accepts data that is only missing. */
+/**
+ * Compares only the kind and the signature. An entry for a loss also accepts data that is only missing, and one for a symptom of a
+ * call that was applied twice accepts that call.
+ */
 export function accepts(entry: ExpectedViolation, violation: ViolationName): boolean {
-  const { suspectedLoss } = violation;
-  return (
-    namesKind(entry, violation) || (suspectedLoss !== undefined && namesKind(entry, { shape: suspectedLoss }))
-  );
+  const { suspectedLoss, symptoms = [] } = violation;
+  const otherShapes = suspectedLoss === undefined ? symptoms : [suspectedLoss, ...symptoms];
+  return namesKind(entry, violation) || otherShapes.some((shape) => namesKind(entry, { shape }));
 }
 
 function namesKind({ kind, signature }: ExpectedViolation, violation: ViolationName): boolean {

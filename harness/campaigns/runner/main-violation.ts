@@ -5,7 +5,7 @@ import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { knownViolationsOf } from '../../facts/known-violations.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { hasSignature, reproduces, signatureOf, type ViolationName } from './attempt.ts';
+import { hasSignature, isNamedIn, reproduces, signatureOf, type ViolationName } from './attempt.ts';
 import { isSameKind, type RunViolation, violationsIn } from './run-violation.ts';
 
 export interface FocusedRun extends TestRun {
@@ -30,9 +30,7 @@ export function focused(run: TestRun, signature?: string): FocusedRun {
   }
   const known = knownViolationsOf(run.plan.config);
   if (known === undefined) return run;
-  const isKnown = (each: RunViolation): boolean =>
-    known.some((name) => name === each.shape || hasSignature(each, name));
-  return { ...run, focus: all.find((each) => !isKnown(each)) ?? all[0] };
+  return { ...run, focus: all.find((each) => !isNamedIn(known, each)) ?? all[0] };
 }
 
 export function mainViolation(run: FocusedRun): RunViolation | undefined {

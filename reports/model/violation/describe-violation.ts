@@ -38,6 +38,7 @@ const shapeNames: Partial<Record<ViolationShape, string>> = {
   'token-went-back': 'Fencing token went backwards',
   'stale-write': 'Write accepted from a stale lock holder',
   'appended-twice': 'Value appended twice',
+  'applied-twice': 'Call applied twice',
   cycle: 'Dependency cycle',
   other: 'No valid order',
 };

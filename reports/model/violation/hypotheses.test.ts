@@ -348,3 +348,10 @@ it('blames a snapshot for a lost delete only if no plain write was lost', async 
   expect(guesses).toContain('Faults from the delete on');
   expect(guesses).not.toContain('snapshot');
 });
+
+it('a call that was applied twice has a retry as its only cause', async () => {
+  const run = await scriptedRun([kill('n3'), 'n1 add x 2', 'n2 read x 4'], 'counter');
+  const [found] = run.result.counterexamples ?? [];
+  const causes = found && violationSections(found, run).find(({ name }) => name === 'causes');
+  expect(causes?.lines).toEqual([expect.stringContaining('sent the call again')]);
+});

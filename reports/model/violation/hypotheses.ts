@@ -32,12 +32,22 @@ export function hypotheses(run: TestRun, violation: Counterexample, states: Node
   // A guess from the system calls is better than one from the history.
   if (explanation?.highlights.some(({ isGuess }) => isGuess)) return [];
   // `why` says itself whether a fault is needed.
-  return [
-    ...causesOfReturn(run, counterexample, states),
-    ...guesses(run, counterexample, states),
-    ...(explanation ? [] : noFault(run, counterexample)),
-  ];
+  return [...causesOf(run, counterexample, states), ...(explanation ? [] : noFault(run, counterexample))];
 }
+
+const retryCause =
+  'The client or a node sent the call again when no response came, and the store did not deduplicate it.';
+
+function causesOf(run: TestRun, counterexample: Counterexample, states: NodeStates): readonly string[] {
+  const { shape, repeated } = counterexample;
+  if (shape === 'applied-twice') return [retryCause];
+  const causes = [...causesOfReturn(run, counterexample, states), ...guesses(run, counterexample, states)];
+  const mayBeRetry = repeated !== undefined && !retryShapes.includes(shape);
+  return mayBeRetry ? [...causes, retryCause] : causes;
+}
+
+/** The shapes whose typical cause is a retry anyway. */
+const retryShapes: readonly ViolationShape[] = ['appended-twice', 'taken-twice', 'failed-cas'];
 
 /** A node that is cut off may just not have heard of the delete, and a store that loses plain writes needs no other cause. */
 function causesOfReturn(
@@ -339,6 +349,7 @@ const typicalCauses: Readonly<Record<Exclude<ViolationShape, 'lost-write'>, Caus
   'lost-append': 'Two appends were based on the same state, and the later one overwrote the earlier.',
   'appended-twice':
     'The operation was retried after its response was lost, and the retry was not deduplicated.',
+  'applied-twice': retryCause,
   'torn-read': 'The read combined two states while a change was in progress.',
   cycle: 'The transactions read from different snapshots, and the conflict between them was not detected.',
   other: [],

@@ -30,6 +30,7 @@ const symptoms: readonly (readonly [RegExp, string])[] = [
   [/^failed-cas$/, 'rejects a compare-and-set that should succeed'],
   [/^taken-twice$/, 'hands out a value twice'],
   [/^appended-twice$/, 'appends a value twice'],
+  [/^applied-twice$/, 'applies a call twice'],
   [/^out-of-order$/, 'returns values out of order'],
   [/^wrongly-empty$/, 'returns nothing although it holds values'],
   [/^resurrected-element$/, 'brings back removed elements'],

@@ -24,7 +24,7 @@ import { makeRunDirectory, openRunDirectory } from '../../../run-directory/run-d
 import { readStatusLines } from '../../../run-directory/status-file.ts';
 import { checkLabel } from '../../../terminal/run-status.ts';
 import {
-  hasSignature,
+  isNamedIn,
   onePerSignature,
   signatureOf,
   testedImage,
@@ -275,7 +275,7 @@ function lastRarePlaces({ history, heldAtEnd = [] }: TestRun): string[] | undefi
 }
 
 function isKnown(violation: Violation, { continueAfter = [] }: TrialConfig): boolean {
-  return continueAfter.some((name) => name === violation.shape || hasSignature(violation, name));
+  return isNamedIn(continueAfter, violation);
 }
 
 async function imageOf(directory: string): Promise<string | undefined> {

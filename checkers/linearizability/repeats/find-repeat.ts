@@ -1,0 +1,83 @@
+// Looks for a call with whose second execution an invalid key is linearizable. Pure.
+
+import type { Budget } from '../../checker.ts';
+import type { Counterexample } from '../../counterexample.ts';
+import { ModelError } from '../../custom-model/model-error.ts';
+import { modelGuard } from '../../custom-model/model-guard.ts';
+import { minOf } from '../../extremes.ts';
+import type { Operation } from '../../history/operation.ts';
+import type { Model } from '../../model.ts';
+import { checkSubhistory } from '../check-subhistory.ts';
+import type { Subhistory } from '../subhistory.ts';
+import { withRepeat } from './with-repeat.ts';
+
+/** The limits count steps instead of time, so that a violation has the same signature on every machine. */
+const maxCandidates = 64;
+/** For all candidates together. Each one costs a pass over the key. */
+const maxVisitedOperations = 100_000;
+const maxConfigurations = 300_000;
+const maxConfigurationsPerCandidate = 50_000;
+
+type Violation = Pick<Counterexample, 'culprit' | 'operations'>;
+
+/** `parts` are all subhistories of the violation's key. Undefined if there is no such call, or if a limit is reached first. */
+export function findRepeat<State>(
+  parts: readonly Subhistory<State>[],
+  violation: Violation,
+  budget: Budget,
+): Operation | undefined {
+  if (parts.reduce((sum, { size }) => sum + size, 0) > maxVisitedOperations) return undefined;
+  const invalid = parts.find((part) => part.operations().some(({ id }) => id === violation.culprit));
+  if (invalid === undefined) return undefined;
+  let configurationsLeft = maxConfigurations;
+  const isValid = (subhistory: Subhistory<State>): boolean => {
+    const configurations = Math.min(configurationsLeft, maxConfigurationsPerCandidate);
+    if (configurations <= 0) return false;
+    const checked = checkSubhistory(subhistory, { budget, configurations });
+    configurationsLeft -= checked.configurations;
+    return checked.decision.validity === 'valid';
+  };
+  const search = (): Operation | undefined => {
+    const repeated = candidatesOf(invalid, violation).find((each) => isValid(withRepeat(invalid, each)));
+    return repeated && parts.every((part) => part === invalid || isValid(part)) ? repeated : undefined;
+  };
+  try {
+    return modelGuard(invalid.model, budget)(search);
+  } catch (error) {
+    // A custom model may not expect an unknown outcome, and the violation stands without one.
+    if (error instanceof ModelError) return undefined;
+    throw error;
+  }
+}
+
+/** The calls in the proof and those nearest to its end. The slowest come first, because a retry takes time. */
+function candidatesOf<State>(subhistory: Subhistory<State>, violation: Violation): readonly Operation[] {
+  const { model, size } = subhistory;
+  const proof = new Set(violation.operations.map(({ id }) => id));
+  const end = violation.operations.find(({ id }) => id === violation.culprit)?.completedAt ?? Infinity;
+  const mayHelp = helpTest(model, violation.operations);
+  const lengthOf = ({ invokedAt, completedAt }: Operation): number => Math.min(completedAt, end) - invokedAt;
+  const isOpen = ({ result }: Operation): number => Number(result === undefined);
+  return subhistory
+    .operations()
+    .filter((each) => each.invokedAt < end && !model.isObserver(each.call, undefined) && mayHelp(each))
+    .sort((a, b) => Number(proof.has(b.id)) - Number(proof.has(a.id)) || b.invokedAt - a.invokedAt)
+    .slice(0, Math.min(maxCandidates, Math.floor(maxVisitedOperations / size)))
+    .sort((a, b) => isOpen(b) - isOpen(a) || lengthOf(b) - lengthOf(a));
+}
+
+/**
+ * In a register, a repeat helps only if it can happen during the proof, and an operation of the proof needs its value. A failed
+ * `cas` accepts any other value.
+ */
+function helpTest<State>(model: Model<State>, proof: readonly Operation[]): (call: Operation) => boolean {
+  const moves = proof.map(({ call, result }) => model.move?.(call, result));
+  if (moves.some((move) => move === undefined || move.forbids !== undefined)) return () => true;
+  const needed = new Set(moves.flatMap((move) => (move?.needs ? model.key(move.needs.state) : [])));
+  const start = minOf(proof.map(({ invokedAt }) => invokedAt));
+  return ({ call, completedAt }) => {
+    if (completedAt < start) return false;
+    const leaves = model.move?.(call, undefined).leaves;
+    return leaves !== undefined && needed.has(model.key(leaves.state));
+  };
+}
