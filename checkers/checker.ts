@@ -118,6 +118,8 @@ export interface CheckResult {
 }
 
 export interface Checker {
+  /** @internal It checks the history against a user's model, which sees no failed call. */
+  readonly hasCustomModel?: boolean;
   readonly name: string;
   check(history: History, budget: Budget, recording?: RecordingFacts): Promise<CheckResult>;
 }
@@ -127,6 +129,8 @@ export interface RecordingFacts {
   readonly isPartial: boolean;
   /** Set if work that is still not done at the end of the run proves no bug. */
   readonly deadlineExcuse?: DeadlineExcuse | undefined;
+  /** @internal The kinds of violations that the run accepts, behind which a checker looks for others. */
+  readonly known?: readonly string[] | undefined;
 }
 
 export interface DeadlineExcuse {

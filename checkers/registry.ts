@@ -29,7 +29,7 @@ export type BuiltInChecker =
 /** A checker that needs nothing but a history. */
 export type HistoryChecker = Exclude<BuiltInChecker, ActionsChecker>;
 
-/** Checks that the history is linearizable with the model of this name (see `faultline list`). */
+/** Checks that the history is linearizable with the model of this name (see `faultline list`). A workload may also give the path of a custom model. */
 export interface LinearizableChecker {
   readonly checker: 'linearizable';
   readonly model: string;
@@ -68,6 +68,10 @@ export interface CustomChecker {
   readonly file: string;
   /** The hash of the file at the time of the check, in hexadecimal. */
   readonly sha256?: string;
+  /** @internal The file's default export is a model, under which the history must be linearizable. */
+  readonly isModel?: true;
+  /** @internal The file is a workload's, and its checker may depend on the size of the run. */
+  readonly size?: { readonly nodes: number; readonly concurrency: number };
 }
 
 const analyses: Readonly<Record<Exclude<ObjectCheckerName, 'kv'>, ObjectAnalysis>> = {

@@ -6,6 +6,7 @@ import type { History } from '../history/history.ts';
 import { type CheckOptions, check as checkComplete } from '../linearizability/check.ts';
 import { linearizable as linearizableComplete } from '../linearizability/linearizable.ts';
 import { type CustomModel, completeModel } from './complete-model.ts';
+import { ModelError } from './model-error.ts';
 
 /**
  * Checks that the history is linearizable. Invalid is a proof, given a correct recording. The verdict is unknown if the budget
@@ -21,12 +22,19 @@ export async function check<State>(
   return withMissingData('linearizable', result, history);
 }
 
-/** {@link check} as a checker. */
+/** {@link check} as a checker. Throws ModelError. */
 export function linearizable<State>(options: { readonly model: CustomModel<State> } & CheckOptions): Checker {
-  const checker = linearizableComplete({ ...options, model: completeModel(options.model) });
+  if (typeof Object(options).step === 'function')
+    throw new ModelError('linearizable takes options, not a model; write linearizable({ model })');
+  const model = completeModel(options?.model);
   return {
-    name: checker.name,
-    check: async (history, budget) =>
-      withMissingData(checker.name, await checker.check(history, budget), history),
+    name: 'linearizable',
+    hasCustomModel: model.type === undefined && model.readsFailure === undefined,
+    async check(history, budget, recording) {
+      const checker = linearizableComplete({ known: recording?.known, ...options, model });
+      const result = withMissingData(checker.name, await checker.check(history, budget), history);
+      // No later operation can make a history linearizable.
+      return recording?.isPartial && result.validity === 'invalid' ? { ...result, conclusive: true } : result;
+    },
   };
 }

@@ -164,10 +164,10 @@ function withActions<Connection>(system: RoleSystem, parts: ActionSystem<Connect
   if (steps.length === 0) return system;
   const opener =
     (other: RoleSystem['openClient'], keepsConnection: boolean): RoleSystem['openClient'] =>
-    (node, signal, object) =>
+    (node, signal, object, isOwnCall) =>
       object === actions
         ? openActionClient(parts, node, signal, keepsConnection)
-        : other(node, signal, object);
+        : other(node, signal, object, isOwnCall);
   return {
     ...system,
     adapterSteps: steps,
@@ -201,9 +201,9 @@ function clientOpener<Connection>(
   cluster: StoreCluster<Connection>,
   keepsConnection: boolean,
 ): RoleSystem['openClient'] {
-  return async (node, signal, object) => {
+  return async (node, signal, object, isOwnCall) => {
     const open = (at: StoreNode, late: AbortSignal) =>
-      openStoreClient(store, at, node.time ?? realTime, late, object, keepsConnection);
+      openStoreClient(store, at, node.time ?? realTime, late, object, { keepsConnection, isOwnCall });
     if (store.clientsFollowLeader !== true) return open(cluster.viewOf(node), signal);
     const rest = cluster.nodes.filter((other) => other !== node);
     const listed = rest.filter((other) => cluster.servesClients(other));

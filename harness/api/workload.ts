@@ -2,6 +2,7 @@
 
 import type { Step } from '../../checkers/actions/steps.ts';
 import type { Checker } from '../../checkers/checker.ts';
+import type { CustomModel } from '../../checkers/custom-model/complete-model.ts';
 import type { Call } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
@@ -30,8 +31,11 @@ export interface Workload {
   readonly recheck?: { readonly quietTimeMs: number; readonly generator: OpGenerator };
   /** Runs last, without a timeout. It gets all earlier events. */
   readonly closingGenerator?: OpGenerator;
-  /** Prefer a spec, so that `faultline check` can check the run again; a checker object applies to this run only. */
-  readonly checker: Checker | CheckerSpec;
+  /** Prefer a spec, so that `faultline check` can check the run again; a checker or model object applies to this run only. */
+  readonly checker:
+    | Checker
+    | CheckerSpec
+    | { readonly checker: 'linearizable'; readonly model: CustomModel<unknown> };
   /** Functions that need a successful operation before and after faults, and an attempt during them; without one the verdict is unknown. */
   readonly required: readonly string[];
   /** How long the warm-up and the recovery wait for each required function to succeed, even without `--overtime`. */

@@ -15,12 +15,13 @@ import { unknownName } from '../core/unknown-name.ts';
 import { allowing } from '../plan/checks/allow-findings.ts';
 import { requireLevel } from '../plan/checks/require-level.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
+import { isModelFile } from '../plan/user-files/model-path.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { checkEachText } from './check-each-text.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 import { checkRecorded } from './check-recorded.ts';
 import { requestedMapper } from './requested-mapper.ts';
-import { isModelFile, requestedModel } from './requested-model.ts';
+import { requestedModel } from './requested-model.ts';
 import {
   checkersOf,
   defaultModel,

@@ -31,12 +31,13 @@ import {
 } from '../../checkers/registry.ts';
 import { defined } from '../core/defined.ts';
 import { inputName } from '../plan/flags/input-name.ts';
+import { isModelFile } from '../plan/user-files/model-path.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';
 import { judgingFinalReads } from './judge-final-reads.ts';
 import { type NotedResult, noteUnseenWrites } from './note-unseen-writes.ts';
-import { bankFrom, hasVersions, isModelFile, modelOf, requestedModel, startOf } from './requested-model.ts';
+import { bankFrom, hasVersions, modelOf, requestedModel, startOf } from './requested-model.ts';
 import { suggestIndefinite } from './suggest-indefinite.ts';
 import { hasBroadcasts, rejectUnknownCalls } from './suggest-models.ts';
 import { suggestingDuplicates, suggestingWeakerCheck } from './suggest-weaker-check.ts';
@@ -68,7 +69,7 @@ export async function checkRecorded(
   refuseReadOptions(used, requested);
   if (checkedBy === undefined) {
     const checker = (await import('../plan/user-files/custom-checker.ts')).customChecker(
-      requested.checker ?? '',
+      { checker: 'custom', file: requested.checker ?? '' },
       requested.timeMs,
     );
     return checkLoadedHistory(path, named, checker, checker.name, requested, listener);

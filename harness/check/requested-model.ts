@@ -7,6 +7,7 @@ import { type ModelEntry, modelNamed, models } from '../../checkers/objects/regi
 import { InitialValueError } from '../../checkers/objects/unsupported-input.ts';
 import { UsageError } from '../core/errors.ts';
 import { entryNamed } from '../core/unknown-name.ts';
+import { isModelFile } from '../plan/user-files/model-path.ts';
 import type { CheckFileOptions } from './check-file-options.ts';
 
 /** Elle's names. */
@@ -19,10 +20,6 @@ export function modelOf(name: string): ModelEntry {
       `--model: transactions such as ${name} need no model; omit the flag, and choose a level with --consistency`,
     );
   return modelNamed(name) ?? entryNamed('--model', name, models);
-}
-
-export function isModelFile(name: string): boolean {
-  return /\/|\.[cm]?[jt]s$/.test(name);
 }
 
 /** The model that `--model` names. This may run a file, so the name must come from the user. Throws UsageError. */

@@ -58,7 +58,7 @@ export function prepareClients(test: RunningTest, stream: Stream): Clients {
       opTimeoutMs: summary.opTimeoutMs,
       isLeftOut: (planned, now) => isStopped?.(planned, now) === true || refused?.isLeftOut(planned) === true,
       findReplyMismatch: workload.findReplyMismatch,
-      ...defined({ answers: workload.answers }),
+      ...defined({ answers: workload.answers, isOwnCall: plan.isOwnCall }),
       ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
     },
     schedule: { stream, ...(plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) }) },
@@ -90,12 +90,12 @@ function assignThreads({ plan, environment }: RunningTest): (thread: number) => 
 }
 
 async function openClient(
-  { system, workload, summary }: TestPlan,
+  { system, workload, summary, isOwnCall }: TestPlan,
   node: Node,
   signal: AbortSignal,
   isAvoided: (node: NodeName) => boolean,
 ): Promise<Client> {
-  const client = await system.openClient(node, signal, workload.object);
+  const client = await system.openClient(node, signal, workload.object, isOwnCall);
   client.avoid?.(isAvoided);
   const { largeValueBytes: bytes } = summary;
   return bytes === undefined ? client : paddingClient(client, bytes);

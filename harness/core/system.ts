@@ -31,6 +31,14 @@ export interface SystemDefaults extends Required<Pick<api.RunnableNodes, Default
 export type OnStartError = (text: string, rank?: number) => void;
 
 export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted>, SystemDefaults {
+  /** A reply to a function for which `isOwnCall` holds is its result, even if it is `false`. */
+  openClient(
+    node: Node,
+    signal: AbortSignal,
+    object?: string,
+    isOwnCall?: (f: string) => boolean,
+  ): Promise<api.Client>;
+  readonly openKeptClient?: RunnableNodes['openClient'];
   /** Closes the connections that `leaders` and `status` have kept. */
   closeConnections?(): void;
   /** Tells its clients that a list or an object is not a register's value. Otherwise they learn that only from the first write. */

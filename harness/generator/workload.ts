@@ -1,10 +1,13 @@
 // What clients do and how it is checked. A member that is declared here is not public.
 
+import type { Checker } from '../../checkers/checker.ts';
 import type { Call } from '../../checkers/history/operation.ts';
+import type { CheckerSpec } from '../../checkers/registry.ts';
 import type * as api from '../api/workload.ts';
 import type { OpGenerator, Wrapper } from './generator.ts';
 
 export interface Workload extends api.Workload {
+  readonly checker: Checker | CheckerSpec;
   /** With `hasWriteOnceKeys`, it adds keys that are written once. */
   readonly canAddKeys?: boolean;
   /** With `hasDeletes`, it deletes keys. */

@@ -5,6 +5,7 @@ import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { addPublicNames } from '../core/secrets/known-secrets.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
+import { withOwnCalls } from './checks/own-calls.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { callValue } from './faults/call-targets.ts';
@@ -52,7 +53,8 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   );
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
-  const plan = withSavedConfig(planTest(loaded), given);
+  const workloadFile = isSystemFile(given.workload) ? given.workload : undefined;
+  const plan = withSavedConfig(await withOwnCalls(planTest(loaded), workloadFile), given);
   addPublicNames([plan.system.name, ...plan.summary.nodes]);
   const neverValid = whyNeverValid(plan, config);
   const warnings = [

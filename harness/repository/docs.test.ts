@@ -1,6 +1,6 @@
 // The documents for users name what there is: commands, flags, faults. Their links: docs-links.test.ts. Their examples: docs-examples.release.test.ts.
 
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { parseNodeOptions } from '../../cluster/built-in/server/options.ts';
@@ -8,6 +8,7 @@ import { commandNames } from '../cli/commands.ts';
 import { parse } from '../cli/parse.ts';
 import { needsLinux } from '../core/needs-linux.fixture.ts';
 import { whyNoSyscallFault } from '../core/syscall-faults.ts';
+import * as generatorParts from '../generator/parts.ts';
 import { planTest } from '../plan/plan-test.ts';
 import { excuses } from '../verdict/excuses/excuses.ts';
 import {
@@ -41,6 +42,14 @@ it('the README and the first pages show whole results', () => {
   const sessions = manual.filter(({ path }) => isWalkthrough(path)).flatMap(sessionsOf);
   expect(sessions).not.toEqual([]);
   expect(sessions.filter(({ output }) => output === '' || /(?:^|\s)…/.test(output))).toEqual([]);
+});
+
+it('the reference lists every generator combinator', () => {
+  const text = readFileSync(join(root, 'docs/reference/library.md'), 'utf8');
+  const section = text.slice(text.indexOf('### Generators'));
+  const isListed = (name: string): boolean =>
+    section.includes(`\`${name}(`) || section.includes(`\`${name}\``);
+  expect(Object.keys(generatorParts).filter((name) => !isListed(name))).toEqual([]);
 });
 
 it('the index of the manual links to every page', () => {

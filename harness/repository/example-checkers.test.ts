@@ -13,7 +13,9 @@ async function exampleChecker(file: string): Promise<Pick<Checker, 'check'>> {
     .flatMap(({ blocks }) => blocks)
     .find((each) => each.file === file);
   const { default: exported } = await import(`data:text/javascript,${encodeURIComponent(block?.text ?? '')}`);
-  return (isWorkload(exported) ? checkerInFile(exported).checker : exported) as Checker;
+  return (
+    isWorkload(exported) ? checkerInFile({ checker: 'custom', file }, exported).checker : exported
+  ) as Checker;
 }
 
 interface Example {

@@ -96,7 +96,13 @@ const planSchema = v.looseObject({
           }),
         ),
       }),
-      v.object({ checker: v.literal('custom'), file: v.string(), sha256: v.optional(v.string()) }),
+      v.object({
+        checker: v.literal('custom'),
+        file: v.string(),
+        sha256: v.optional(v.string()),
+        isModel: v.exactOptional(v.literal(true)),
+        size: v.exactOptional(v.object({ nodes: v.number(), concurrency: v.number() })),
+      }),
     ]),
   ),
 });

@@ -117,8 +117,9 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const recovery = withRecordedRecovery(judgeRecovery(run), recorded);
   // Only a property waits for background work. Any other checker sees a node answer with data missing, which nothing excuses.
   const deadlineExcuse = checker.name === actions ? recovery.deadline : undefined;
+  const recording = { isPartial, deadlineExcuse, known: checks.knownViolations };
   const check = async (each: Checker, ops = history) =>
-    withMissingData(each.name, await checkSafely(each, ops, budget, { isPartial, deadlineExcuse }), ops);
+    withMissingData(each.name, await checkSafely(each, ops, budget, recording), ops);
   const { checked, served } = successfulOperations(history);
   const judgements: Judgement[] = [];
   const judge = async (each: Checker) =>

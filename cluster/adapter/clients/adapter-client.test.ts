@@ -269,3 +269,31 @@ describe("a register's delete", () => {
     expect(await outcomeOfDelete({ objects })).toEqual({ type: 'ok', value: false });
   });
 });
+
+describe("a call that only the user's checker understands", () => {
+  async function outcomeOfOwn(f: string, answer: unknown) {
+    const store = {
+      name: 's',
+      start: () => ['s'],
+      connect: () => at,
+      objects: { own: { [f]: () => answer } },
+    };
+    const { signal } = new AbortController();
+    const client = await openStoreClient(store, at, realTime, signal, 'own', { isOwnCall: () => true });
+    return client.invoke({ f, key: 'k', value: 1 }, signal);
+  }
+
+  it.each([
+    ['take', false],
+    ['take', { success: false }],
+    ['acquire', false],
+    ['cas', false],
+    ['cas', true],
+  ])('%s has the result %o', async (f, value) => {
+    expect(await outcomeOfOwn(f, value)).toEqual({ type: 'ok', value });
+  });
+
+  it('is in doubt after an HTTP error', async () => {
+    expect(await outcomeOfOwn('take', new Response('', { status: 500 }))).toMatchObject({ type: 'info' });
+  });
+});

@@ -17,6 +17,7 @@ import { describeUserBug } from '../startup/until-done.ts';
 import {
   customReply,
   describeResult,
+  isResponse,
   kindOf,
   NoError,
   RefusedError,
@@ -26,6 +27,7 @@ import {
   registerKinds,
   valueOf,
   valueOfReply,
+  wholeReply,
 } from './call-results.ts';
 import { CallSignals } from './call-signals.ts';
 import { ClientProcess } from './client-process.ts';
@@ -43,6 +45,12 @@ const afterFailureMs = 100;
 /** Longer than a container's port proxy needs to notice that nothing is listening behind it. */
 const openForMs = 30;
 
+interface ClientOptions {
+  readonly keepsConnection?: boolean;
+  /** A reply to such a function is its result, even if it is `false`. */
+  readonly isOwnCall?: ((f: string) => boolean) | undefined;
+}
+
 /** Throws if the node cannot be reached. Nothing was sent then. */
 export async function openStoreClient<Connection>(
   store: Store<Connection>,
@@ -50,7 +58,7 @@ export async function openStoreClient<Connection>(
   time: Pick<RunTime, 'sleep'>,
   signal: AbortSignal,
   object = 'register',
-  keepsConnection = false,
+  { keepsConnection = false, isOwnCall }: ClientOptions = {},
 ): Promise<Client> {
   const functions = callsOf(store)[object] ?? {};
   const watch = object === 'kv' && functions['poll'] === undefined ? functions['watch'] : undefined;
@@ -62,6 +70,14 @@ export async function openStoreClient<Connection>(
   let isSpent = false;
   const kept = keepsConnection ? new KeptConnection() : undefined;
 
+  async function outcomeOf(answer: unknown, call: Call): Promise<Outcome> {
+    const { f } = call;
+    if (isOwnCall?.(f) === true && !isResponse(answer))
+      return { type: 'ok', ...(call.value === undefined ? valueOf(answer, f) : wholeReply(answer, f)) };
+    const isRegisterDelete = f === 'delete' && object === 'register' && store.delete;
+    return isRegisterDelete ? deleteOutcome(answer) : outcomeOfAnswer(answer, call, object);
+  }
+
   async function invoke(call: Call, late: AbortSignal): Promise<StoreOutcome> {
     const does = Object.hasOwn(calls, call.f) ? calls[call.f] : undefined;
     if (does === undefined) return failure(call, 'bad-request', `${store.name} does not support ${call.f}`);
@@ -70,10 +86,7 @@ export async function openStoreClient<Connection>(
       const { f, key = '', value } = call;
       const answer: unknown = await does(connection, { f, key, value }, signals.next(late));
       refuseNoAnswer(answer, f);
-      const isRegisterDelete = f === 'delete' && object === 'register' && store.delete;
-      const outcome = await (isRegisterDelete
-        ? deleteOutcome(answer)
-        : outcomeOfAnswer(answer, call, object));
+      const outcome = await outcomeOf(answer, call);
       if (outcome.type === 'ok' && outcome.value !== undefined)
         refuseOtherKind(outcome.value, object, call.f, written);
       kept?.noteSuccess();

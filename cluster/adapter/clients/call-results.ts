@@ -122,9 +122,24 @@ const builtInCalls = new Map([
   ['wr', ['txn']],
 ]);
 
-/** The whole reply to a call of a custom workload, if JSON can express it. */
+const builtInNames: ReadonlySet<string> = new Set([
+  'cas',
+  'delete',
+  ...builtInCalls.values().flatMap((names) => names),
+]);
+
+/** Whether the adapter's contract says what a reply to a function of this name means. */
+export function isBuiltInCall(f: string, object: string | undefined): boolean {
+  return object === 'kv' || builtInNames.has(f);
+}
+
+/** The whole reply to a call that no built-in workload makes. */
 export function customReply(answer: unknown, object: string, f: string): { readonly value?: Json } {
-  if (builtInCalls.get(object)?.includes(f) === true) return {};
+  return builtInCalls.get(object)?.includes(f) === true ? {} : wholeReply(answer, f);
+}
+
+/** Empty if JSON cannot express it. */
+export function wholeReply(answer: unknown, f: string): { readonly value?: Json } {
   return isResponse(answer) || isNoNumber(answer) || jsonOf(answer) === undefined ? {} : valueOf(answer, f);
 }
 

@@ -60,11 +60,10 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
     expectSingleValues() {
       for (const system of systems) system.expectSingleValues?.();
     },
-    openClient: (node, signal, object) => systemOf(node).openClient(node, signal, object),
+    openClient: (node, ...rest) => systemOf(node).openClient(node, ...rest),
     ...(front.openKeptClient && {
-      openKeptClient: (node, signal, object) =>
-        systemOf(node).openKeptClient?.(node, signal, object) ??
-        systemOf(node).openClient(node, signal, object),
+      openKeptClient: (node, ...rest) =>
+        systemOf(node).openKeptClient?.(node, ...rest) ?? systemOf(node).openClient(node, ...rest),
     }),
     ...(front.hasWeakCas && { hasWeakCas: true }),
     ...(front.rollsBack === true && { rollsBack: true }),

@@ -60,8 +60,8 @@ export async function checkWithProgress(
 /** Throws UsageError for errors that can be found before reading the history. */
 export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptions> {
   if (args.checker !== undefined) {
-    const { loadChecker } = await import('../../plan/user-files/custom-checker.ts');
-    await loadChecker(args.checker);
+    const { importChecker } = await import('../../plan/user-files/custom-checker.ts');
+    await importChecker({ checker: 'custom', file: args.checker });
   }
   const budgets = budgetsOf(args);
   const initial = args.initial === undefined ? undefined : initialOf(args.initial);

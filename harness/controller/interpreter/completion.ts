@@ -43,6 +43,8 @@ const isPure = ({ f }: Call): boolean => f === 'read';
 export interface ReplyRules {
   /** Functions whose completions record the client's result, even though the call has its own value. */
   readonly answers?: readonly string[];
+  /** The result of such a function is recorded even if it equals the call's value. */
+  readonly isOwnCall?: (f: string) => boolean;
   readonly findReplyMismatch?: Workload['findReplyMismatch'] | undefined;
 }
 
@@ -75,14 +77,14 @@ function timedOut(
   };
 }
 
-function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given: unknown): RecordedCall {
+function ofOutcome(call: Call, rules: ReplyRules, given: unknown): RecordedCall {
   const wrong = findError(given);
   if (wrong !== undefined) {
     const message = `the client's outcome ${wrong}: call ${shown(call)} returned ${shown(given)}`;
     return malformed(call, wrong, message);
   }
   const outcome = given as Outcome;
-  const mismatch = outcome.type === 'ok' ? findReplyMismatch?.(call, outcome.value) : undefined;
+  const mismatch = outcome.type === 'ok' ? rules.findReplyMismatch?.(call, outcome.value) : undefined;
   if (mismatch !== undefined) {
     const request = `${call.f} ${shown(call.value)}`;
     return malformed(
@@ -91,9 +93,8 @@ function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given
       `the adapter's reply does not match the request ${request}: ${mismatch}`,
     );
   }
-  const hasAnswer = isPure(call) || answers?.includes(call.f) === true;
   const clientIsSpent = outcome.type === 'info';
-  const completion = withStatus(completed(call, hasAnswer, outcome), outcome);
+  const completion = withStatus(completed(call, rules, outcome), outcome);
   return {
     completion: outcome.node === undefined ? completion : { ...completion, node: outcome.node },
     clientIsSpent,
@@ -113,8 +114,8 @@ function malformed(call: Call, reason: string, message: string): RecordedCall {
   return { completion: { type: 'info', ...valueOf(call), error }, clientIsSpent: true, problem };
 }
 
-function completed(call: Call, hasAnswer: boolean, outcome: Outcome): Completion {
-  if (outcome.type === 'ok') return succeeded(call, hasAnswer, outcome);
+function completed(call: Call, rules: ReplyRules, outcome: Outcome): Completion {
+  if (outcome.type === 'ok') return succeeded(call, rules, outcome);
   if (outcome.type === 'info') return unknown(call, outcome.error);
   const found = outcome.found === undefined ? {} : { found: outcome.found };
   // A client that follows the leader lists the nodes that it tried in vain.
@@ -130,13 +131,16 @@ function completed(call: Call, hasAnswer: boolean, outcome: Outcome): Completion
  * result. A txn records its micro-operations with the values read.
  */
 function succeeded(
-  { f, value }: Call,
-  hasAnswer: boolean,
+  call: Call,
+  { answers, isOwnCall }: ReplyRules,
   { value: returned }: { value?: Json },
 ): Completion {
+  const { f, value } = call;
+  const hasAnswer = isPure(call) || answers?.includes(f) === true;
   const isAnswer = hasAnswer || value === undefined || (f === 'txn' && returned !== undefined);
   if (isAnswer) return { type: 'ok', ...(returned !== undefined && { value: returned }) };
-  if (returned === undefined || sameValue(returned, value)) return { type: 'ok', value };
+  const isEcho = sameValue(returned, value) && isOwnCall?.(f) !== true;
+  if (returned === undefined || isEcho) return { type: 'ok', value };
   return { type: 'ok', value, ext: { returned } };
 }
 

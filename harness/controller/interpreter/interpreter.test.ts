@@ -74,6 +74,12 @@ describe('recorded ops', () => {
     expect(completionOf(await interpreted({ plan: once(write) }))).not.toHaveProperty('ext');
   });
 
+  test("a result that equals the call's value is kept for the user's checker", async () => {
+    const invoke = answer({ type: 'ok', value: 1 });
+    const run = await interpreted({ plan: once(write), invoke, isOwnCall: () => true });
+    expect(completionOf(run)).toMatchObject({ value: 1, ext: { returned: 1 } });
+  });
+
   test('a call whose result is checked completes with it', async () => {
     const run = await interpreted({
       plan: once({ f: 'acquire', value: 'me' }),

@@ -25,6 +25,8 @@ export interface TestPlan {
   readonly namedSettings?: readonly string[];
   readonly workload: Workload;
   readonly checker: Checker;
+  /** Whether only the user's checker knows what a reply to this function means. Absent with a built-in checker. */
+  readonly isOwnCall?: (f: string) => boolean;
   /** Client and fault operations that replace the default phases. */
   readonly script?: OpGenerator;
   /** When each fault is injected and healed; absent: at random times. */

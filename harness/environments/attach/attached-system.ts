@@ -25,8 +25,7 @@ export function attachedSystem(system: SystemDefinition): SystemDefinition {
     async start(node) {
       if ((await node.state()) === 'dead') await node.start({ argv: [] });
     },
-    openClient: async (node, signal, object) =>
-      withOwnKeys(await system.openClient(node, signal, object), keys),
+    openClient: async (...given) => withOwnKeys(await system.openClient(...given), keys),
     stop: async () => {},
   };
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Checker, CheckResult } from '../../../checkers/checker.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { modelNamed } from '../../../checkers/objects/registry.ts';
+import type { CustomChecker } from '../../../checkers/registry.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { readResultsJson, type SavedRun } from '../../run-directory/read-run.ts';
 import type { Verdict } from '../../verdict/ending.ts';
@@ -13,7 +14,7 @@ import { whyNotRunAgain } from '../user-files/custom-checker.ts';
 export interface UnavailableChecker {
   readonly name: string;
   /** Absent: it has no file. */
-  readonly file?: string;
+  readonly spec?: CustomChecker;
   /** Why the file is not run. */
   readonly refusal?: string;
   /** Its result at the end of the run, from results.json. */
@@ -33,7 +34,7 @@ export async function unavailableCheckerOf(
     const refusal = whyNotRunAgain(spec);
     return refusal === undefined
       ? undefined
-      : { name, file: spec.file, refusal, ...(said === undefined ? {} : { said }) };
+      : { name, spec, refusal, ...(said === undefined ? {} : { said }) };
   }
   if (spec !== undefined && spec.checker !== 'linearizable' && name === spec.checker) return undefined;
   const model = member(said?.['details'], 'model') ?? plan.model;
@@ -67,7 +68,7 @@ export function withOtherChecks(
   verdict: Verdict,
   directory: string,
   planned: string,
-  { file }: UnavailableChecker,
+  { spec }: UnavailableChecker,
 ): Verdict {
   if (verdict.conclusion !== 'unknown') return verdict;
   const model = modelNamed(planned) === undefined ? 'MODEL' : planned;
@@ -76,14 +77,14 @@ export function withOtherChecks(
     ...verdict,
     advice: [
       ...(verdict.advice ?? []),
-      ...(file === undefined ? [] : [`running the custom checker (${checkerCommand(directory, file)})`]),
+      ...(spec === undefined ? [] : [`running the custom checker (${checkerCommand(directory, spec)})`]),
       `checking the history alone (${command})`,
     ],
   };
 }
 
-export function checkerCommand(directory: string, file: string): string {
-  return shellWords(['faultline', 'check', directory, '--checker', file]);
+export function checkerCommand(directory: string, { file, isModel }: CustomChecker): string {
+  return shellWords(['faultline', 'check', directory, isModel ? '--model' : '--checker', file]);
 }
 
 /** The first part belongs to the workload's checker. */

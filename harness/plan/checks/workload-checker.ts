@@ -46,7 +46,7 @@ export function checkerOf(
       `the checker of the workload ${name}`,
       budgetMs,
     );
-  if (spec?.checker === 'custom') return customChecker(spec.file, budgetMs);
+  if (spec?.checker === 'custom') return customChecker(spec, budgetMs);
   return (spec && builtInChecker(spec, { known })) ?? refuseModel(`the workload ${name}`, modelOfSpec(spec));
 }
 

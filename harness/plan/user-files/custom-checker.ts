@@ -1,45 +1,59 @@
-// Loads a custom checker from a JavaScript file.
+// Loads a custom checker from a JavaScript file: a checker's, a workload's or a model's.
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Checker } from '../../../checkers/checker.ts';
+import { linearizable } from '../../../checkers/custom-model/check-custom.ts';
 import type { CustomChecker } from '../../../checkers/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
 import { limitChecker } from '../checks/limit-checker.ts';
 import { guardPartialHistory } from '../checks/partial-history.ts';
+import { modelFromFile } from './model-file.ts';
 import { defaultExportOf } from './user-file.ts';
 import { checkerInFile, isWorkload } from './workload-file.ts';
 
-/** Throws UsageError for a file that has none. */
-export async function loadChecker(file: string): Promise<Checker> {
-  const exported = await defaultExportOf(file, '--checker');
-  const found = isWorkload(exported) ? checkerInFile(exported) : { checker: exported, hasFinalCalls: false };
+/** The checker as the user wrote it. `flag` names the file's purpose in messages. Throws UsageError for a file that has none. */
+export async function importChecker(
+  spec: CustomChecker,
+  flag = spec.isModel ? '--model' : '--checker',
+): Promise<{ readonly checker: Checker; readonly hasFinalCalls: boolean }> {
+  const { file, isModel } = spec;
+  if (isModel) {
+    const model = await modelFromFile(file, flag);
+    return { checker: linearizable({ model: model.make() }), hasFinalCalls: false };
+  }
+  const exported = await defaultExportOf(file, flag);
+  const found = isWorkload(exported)
+    ? checkerInFile(spec, exported)
+    : { checker: exported, hasFinalCalls: false };
   const checker = found.checker as Partial<Checker> | undefined;
-  if (typeof checker?.check === 'function')
-    return guardPartialHistory({ name: 'custom', check: checker.check.bind(checker) }, found.hasFinalCalls);
+  if (typeof checker?.check === 'function') return { ...found, checker: checker as Checker };
   throw new UsageError(
-    `--checker ${file}: its default export must be an object with a function check(history, budget)`,
+    `${flag} ${file}: its default export must be an object with a function check(history, budget)`,
   );
 }
 
 /** Loaded when the first history is checked. `budgetMs` is the value of `--time-budget`. */
-export function customChecker(file: string, budgetMs: number | undefined): Checker {
+export function customChecker(spec: CustomChecker, budgetMs: number | undefined): Checker {
   return {
     name: 'custom',
-    check: async (...given) =>
-      limitChecker(await loadChecker(file), `the checker in ${basename(file)}`, budgetMs).check(...given),
+    async check(...given) {
+      const { checker, hasFinalCalls } = await importChecker(spec);
+      const guarded = guardPartialHistory(checker, hasFinalCalls);
+      return limitChecker(guarded, `the checker in ${basename(spec.file)}`, budgetMs).check(...given);
+    },
   };
 }
 
 /** Adds what a later check needs in order to run the same file. Throws UsageError if it cannot be read. */
-export function pinned({ file }: CustomChecker): CustomChecker {
-  const sha256 = sha256Of(file);
-  if (sha256 === undefined) throw new UsageError(`the checker ${file} cannot be read`);
-  const path = resolve(file);
-  rememberStart(['checker', path, sha256]);
-  return { checker: 'custom', file: path, sha256 };
+export function pinned(spec: CustomChecker): CustomChecker {
+  const sha256 = sha256Of(spec.file);
+  if (sha256 === undefined) throw new UsageError(`the checker ${spec.file} cannot be read`);
+  const file = resolve(spec.file);
+  rememberStart(['checker', file, sha256]);
+  return { ...spec, file, sha256 };
 }
 
 /**

@@ -1,4 +1,4 @@
-// A model from a user's JavaScript file, for `--model ./FILE`.
+// A model from a user's JavaScript file, for `--model ./FILE` or a workload.
 
 import { basename, extname, resolve } from 'node:path';
 import { type CustomModel, completeModel } from '../../../checkers/custom-model/complete-model.ts';
@@ -12,15 +12,17 @@ import { UsageError } from '../../core/errors.ts';
 import { provideFaultline } from './provide-faultline.ts';
 import { defaultExportOf } from './user-file.ts';
 
-/** The default export is a model, or a function from the initial value to a model. Throws UsageError. */
-export async function modelFromFile(path: string): Promise<ModelEntry> {
+/** The default export is a model, or a function from the initial value to a model. `flag` names the file's purpose in messages. Throws UsageError. */
+export async function modelFromFile(path: string, flag = '--model'): Promise<ModelEntry> {
   provideFaultline(resolve(path));
-  const exported = await defaultExportOf(path, '--model');
+  const exported = await defaultExportOf(path, flag);
+  const subject = `${flag} ${path}`;
+  const name = basename(path, extname(path));
   const make = (initial?: Json): Model<unknown> => {
     if (typeof exported === 'function' && (initial === undefined || exported.length > 0)) {
-      return modelOf(path, callFactory(path, exported as (initial?: Json) => unknown, initial));
+      return modelOf(subject, name, callFactory(subject, exported as (initial?: Json) => unknown, initial));
     }
-    if (initial === undefined) return modelOf(path, exported);
+    if (initial === undefined) return modelOf(subject, name, exported);
     throw new InitialValueError(
       `${path} has its own init; export a function (initial) => model to receive the value`,
     );
@@ -30,19 +32,23 @@ export async function modelFromFile(path: string): Promise<ModelEntry> {
   return { name: path, description: model.name, make, ...(makeFromUnknown && { makeFromUnknown }) };
 }
 
-function callFactory(path: string, factory: (initial?: Json) => unknown, initial: Json | undefined): unknown {
+function callFactory(
+  subject: string,
+  factory: (initial?: Json) => unknown,
+  initial: Json | undefined,
+): unknown {
   try {
     return factory(initial);
   } catch (error) {
-    throw new UsageError(`--model ${path}: its function threw: ${errorText(error)}`, { cause: error });
+    throw new UsageError(`${subject}: its function threw: ${errorText(error)}`, { cause: error });
   }
 }
 
-function modelOf(path: string, exported: unknown): Model<unknown> {
+function modelOf(subject: string, name: string, exported: unknown): Model<unknown> {
   try {
-    return completeModel(exported as CustomModel<unknown>, basename(path, extname(path)));
+    return completeModel(exported as CustomModel<unknown>, name);
   } catch (error) {
     if (!(error instanceof ModelError)) throw error;
-    throw new UsageError(`--model ${path}: its default export is wrong: ${error.message}`);
+    throw new UsageError(`${subject}: its default export is wrong: ${error.message}`);
   }
 }

@@ -13,6 +13,7 @@ import type { RoleSystem, SystemDefinition } from '../../core/system.ts';
 import { systemDefaults } from '../../core/system-defaults.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { TestConfig } from '../config/test-config.ts';
+import { adoptChecker } from './adopt-checker.ts';
 import { knownMembers } from './known-members.ts';
 import { environmentMembers, systemMembers, workloadMembers } from './public-members.ts';
 import { validateLastPhases } from './validate-workload.ts';
@@ -92,9 +93,20 @@ function adoptNodes(given: PublicSystem): RoleSystem {
   });
 }
 
-export function adoptWorkload(given: PublicWorkload): Workload {
+export function adoptWorkload(given: PublicWorkload, checker = checkerOfObject(given)): Workload {
   validateLastPhases(given);
-  return knownMembers(given, workloadMembers);
+  const { checker: _, ...others } = workloadMembers;
+  return knownMembers(given, others, { checker });
+}
+
+/** Such a workload has no file, so a model's path is relative to the current directory. */
+function checkerOfObject({ name, checker }: PublicWorkload): Workload['checker'] {
+  try {
+    return adoptChecker(checker, '.');
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new UsageError(`workload ${name}: ${error.message}`);
+  }
 }
 
 function adoptEnvironment(given: PublicEnvironment): EnvironmentProvider {
