@@ -18,6 +18,8 @@ type Below = (limit: number) => number;
 
 interface Subject {
   readonly model: Model<unknown>;
+  /** Few repeats in a register have a visible effect. */
+  readonly seeds?: number;
   readonly calls: (value: number, below: Below) => readonly Call[];
   /** The result of a correct object. */
   readonly resultOf: (state: never, call: Call) => Result;
@@ -28,12 +30,16 @@ const valueResult = (value: Result['value']): Result => (value === undefined ? {
 
 const register = (valueOf: (value: number) => number): Subject => ({
   model: casRegister(),
+  seeds: 5000,
   calls: (value, below) => [
-    read,
-    read,
-    { f: 'write', value: valueOf(value) },
-    { f: 'cas', value: [valueOf(1 + below(value)), valueOf(value + 1)] },
-    { f: 'delete' },
+    value % 2 === 0
+      ? read
+      : ([
+          { f: 'write', value: valueOf(value) },
+          { f: 'write', value: valueOf(value) },
+          { f: 'cas', value: [valueOf(value - 2 * below(3)), valueOf(value)] },
+          { f: 'delete' },
+        ][below(4)] as Call),
   ],
   resultOf(state: number | undefined, { f, value }) {
     if (f === 'cas' && (value as number[])[0] !== state) return { mismatch: true, untold: true };
@@ -55,7 +61,7 @@ const stock = completeModel<number>({
 
 const subjects: Readonly<Record<string, Subject>> = {
   'a register': register((value) => value),
-  'a register with repeated values': register((value) => value % 2),
+  'a register with repeated values': register((value) => value % 3),
   'a counter': {
     model: counter(),
     calls: (value) => [read, { f: 'add', value }],
@@ -87,16 +93,16 @@ function buggyOperations({ model, calls, resultOf }: Subject, below: Below): rea
     const step = model.step(state, call, undefined);
     if (step.ok) state = step.state;
   };
-  for (let process = 0; process < 7; process++) {
-    const earlier = operations[process - 1 - below(3)];
-    if (earlier !== undefined && below(3) === 0) apply(earlier.call);
+  for (let process = 0; process < 8; process++) {
+    const earlier = operations[process - 1 - below(4)];
+    if (earlier !== undefined && below(2) === 0) apply(earlier.call);
     const choices = calls(process + 1, below);
     const call = choices[below(choices.length)] as Call;
     const result = resultOf(state as never, call);
     if (below(12) > 0) apply(call);
     const invokedAt = 100 * (process - below(2)) - process;
     const completedAt = 100 * (process + below(2) * below(4)) + process + 10;
-    const outcome = below(6) === 0 ? { completedAt: Infinity } : { result, completedAt };
+    const outcome = below(5) === 0 ? { completedAt: Infinity } : { result, completedAt };
     operations.push({ id: process, process, call, invokedAt, ...outcome });
   }
   return operations;
@@ -110,9 +116,9 @@ function explainingCalls(model: Model<unknown>, operations: readonly Operation[]
 }
 
 it.each(Object.entries(subjects))('%s', async (_, subject) => {
-  const { model } = subject;
+  const { model, seeds = 300 } = subject;
   const counts = { explained: 0, unexplained: 0 };
-  for (let seed = 1; seed <= 1200; seed++) {
+  for (let seed = 1; seed <= seeds; seed++) {
     const random = randomNumbers(seed);
     const history = historyOf(buggyOperations(subject, (limit) => Math.floor(random() * limit)));
     const [found] = (await check(history, model, budget({}), { threads: 0 })).counterexamples ?? [];

@@ -1,14 +1,16 @@
-// Looks for a call with whose second execution an invalid key is linearizable. Pure.
+// Looks for a call with whose second execution an invalid key is linearizable.
 
-import type { Budget } from '../../checker.ts';
+import type { Budget, Validity } from '../../checker.ts';
 import type { Counterexample } from '../../counterexample.ts';
 import { ModelError } from '../../custom-model/model-error.ts';
 import { modelGuard } from '../../custom-model/model-guard.ts';
-import { minOf } from '../../extremes.ts';
+import { maxOf, minOf } from '../../extremes.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
+import { fromAnyState } from '../any-state.ts';
 import { checkSubhistory } from '../check-subhistory.ts';
-import type { Subhistory } from '../subhistory.ts';
+import { between } from '../shrink/subhistories.ts';
+import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { withRepeat } from './with-repeat.ts';
 
 /** The limits count steps instead of time, so that a violation has the same signature on every machine. */
@@ -18,7 +20,7 @@ const maxVisitedOperations = 100_000;
 const maxConfigurations = 300_000;
 const maxConfigurationsPerCandidate = 50_000;
 
-type Violation = Pick<Counterexample, 'culprit' | 'operations'>;
+type Violation = Pick<Counterexample, 'culprit' | 'operations' | 'initial'>;
 
 /** `parts` are all subhistories of the violation's key. Undefined if there is no such call, or if a limit is reached first. */
 export function findRepeat<State>(
@@ -30,16 +32,23 @@ export function findRepeat<State>(
   const invalid = parts.find((part) => part.operations().some(({ id }) => id === violation.culprit));
   if (invalid === undefined) return undefined;
   let configurationsLeft = maxConfigurations;
-  const isValid = (subhistory: Subhistory<State>): boolean => {
+  const validityOf = (subhistory: Subhistory<unknown>): Validity => {
     const configurations = Math.min(configurationsLeft, maxConfigurationsPerCandidate);
-    if (configurations <= 0) return false;
+    if (configurations <= 0) return 'unknown';
     const checked = checkSubhistory(subhistory, { budget, configurations });
     configurationsLeft -= checked.configurations;
-    return checked.decision.validity === 'valid';
+    return checked.decision.validity;
+  };
+  const explains = (candidate: Operation): boolean => {
+    const excerpt = excerptAround(invalid, violation, candidate);
+    if (excerpt !== undefined && validityOf(excerpt) === 'invalid') return false;
+    return validityOf(withRepeat(invalid, candidate)) === 'valid';
   };
   const search = (): Operation | undefined => {
-    const repeated = candidatesOf(invalid, violation).find((each) => isValid(withRepeat(invalid, each)));
-    return repeated && parts.every((part) => part === invalid || isValid(part)) ? repeated : undefined;
+    const repeated = candidatesOf(invalid, violation).find(explains);
+    return repeated && parts.every((part) => part === invalid || validityOf(part) === 'valid')
+      ? repeated
+      : undefined;
   };
   try {
     return modelGuard(invalid.model, budget)(search);
@@ -50,12 +59,29 @@ export function findRepeat<State>(
   }
 }
 
+/** The part of a register's history from the repeat to the violation, from any state. It refutes most candidates cheaply. */
+function excerptAround<State>(
+  subhistory: Subhistory<State>,
+  violation: Violation,
+  candidate: Operation,
+): Subhistory<unknown> | undefined {
+  const { model } = subhistory;
+  if (model.move === undefined) return undefined;
+  const start = minOf([candidate, ...violation.operations].map(({ invokedAt }) => invokedAt));
+  const end = maxOf([candidate, ...violation.operations].map(({ completedAt }) => completedAt));
+  if (end === Infinity) return undefined;
+  const operations = between(model, subhistory.operations(), start, end);
+  const excerpt = withRepeat(subhistoryOf(model, operations), candidate);
+  const anyState = fromAnyState(excerpt.model);
+  return anyState && subhistoryOf(anyState, excerpt.operations());
+}
+
 /** The calls in the proof and those nearest to its end. The slowest come first, because a retry takes time. */
 function candidatesOf<State>(subhistory: Subhistory<State>, violation: Violation): readonly Operation[] {
   const { model, size } = subhistory;
   const proof = new Set(violation.operations.map(({ id }) => id));
   const end = violation.operations.find(({ id }) => id === violation.culprit)?.completedAt ?? Infinity;
-  const mayHelp = helpTest(model, violation.operations);
+  const mayHelp = helpTest(model, violation);
   const lengthOf = ({ invokedAt, completedAt }: Operation): number => Math.min(completedAt, end) - invokedAt;
   const isOpen = ({ result }: Operation): number => Number(result === undefined);
   return subhistory
@@ -66,15 +92,16 @@ function candidatesOf<State>(subhistory: Subhistory<State>, violation: Violation
     .sort((a, b) => isOpen(b) - isOpen(a) || lengthOf(b) - lengthOf(a));
 }
 
-/**
- * In a register, a repeat helps only if it can happen during the proof, and an operation of the proof needs its value. A failed
- * `cas` accepts any other value.
- */
-function helpTest<State>(model: Model<State>, proof: readonly Operation[]): (call: Operation) => boolean {
+/** In a register, a repeat helps only if an operation of the proof needs its value. A failed `cas` accepts any other value. */
+function helpTest<State>(
+  model: Model<State>,
+  { operations: proof, initial }: Violation,
+): (call: Operation) => boolean {
   const moves = proof.map(({ call, result }) => model.move?.(call, result));
   if (moves.some((move) => move === undefined || move.forbids !== undefined)) return () => true;
   const needed = new Set(moves.flatMap((move) => (move?.needs ? model.key(move.needs.state) : [])));
-  const start = minOf(proof.map(({ invokedAt }) => invokedAt));
+  // A proof that holds from any state is beyond the help of an earlier call.
+  const start = initial === undefined ? minOf(proof.map(({ invokedAt }) => invokedAt)) : 0;
   return ({ call, completedAt }) => {
     if (completedAt < start) return false;
     const leaves = model.move?.(call, undefined).leaves;

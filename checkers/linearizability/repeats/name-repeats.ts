@@ -1,4 +1,4 @@
-// Says which violations would be gone if one call had taken effect twice, and names them so unless another name fits better. Pure.
+// Says which violations would be gone if one call had taken effect twice, and names them so unless another name fits better.
 
 import type { Budget } from '../../checker.ts';
 import { hasLastingLoss } from '../../consistency/lasting-loss.ts';
@@ -21,7 +21,6 @@ const oldValueShapes: readonly ViolationShape[] = [
   'lost-write',
   'reads-backwards',
   'reads-disagree',
-  'double-cas',
 ];
 
 const title = 'call applied twice';
@@ -53,17 +52,17 @@ export function nameRepeats<State>(
 }
 
 /**
- * Whether the call was acknowledged only after the newer value had been. Under faults, many writes time out or overlap another
- * one, and their values return through stale reads and lost writes.
+ * Whether the call's value was seen and replaced before the call was acknowledged. Under faults, many writes time out or overlap
+ * another one, and their values return through stale reads and lost writes. A `cas` that replaced it needs no earlier sighting.
  */
 function isOvertaken(repeated: Operation, { shape, operations, culprit }: Counterexample): boolean {
   const others = operations.filter(({ id }) => id !== culprit && id !== repeated.id);
+  const isInside = ({ invokedAt, completedAt }: Operation): boolean =>
+    repeated.invokedAt < invokedAt && completedAt < repeated.completedAt;
   return (
     oldValueShapes.includes(shape) &&
     repeated.result !== undefined &&
-    others.every(
-      ({ invokedAt, completedAt }) => repeated.invokedAt < invokedAt && completedAt < repeated.completedAt,
-    )
+    others.every((newer) => newer.call.f !== 'cas' && isInside(newer))
   );
 }
 

@@ -29,16 +29,18 @@ export function suffix<State>(
   return between(model, operations, start, Infinity);
 }
 
-function between<State>(
+/** A {@link suffix} and a {@link prefix} at once. */
+export function between<State>(
   model: Model<State>,
   operations: readonly Operation[],
   start: number,
   end: number,
 ): Operation[] {
   return operations.flatMap((operation) => {
+    const { invokedAt, completedAt } = operation;
+    if (completedAt < start || invokedAt > end) return [];
+    if (invokedAt >= start && completedAt <= end) return operation;
     const { result, ...rest } = operation;
-    if (rest.completedAt < start || rest.invokedAt > end) return [];
-    if (rest.invokedAt >= start && rest.completedAt <= end) return operation;
     return model.isObserver(rest.call, result) ? [] : { ...rest, completedAt: Infinity };
   });
 }
