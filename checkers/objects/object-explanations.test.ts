@@ -187,9 +187,9 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
   [
     'counter: a value that cannot be',
     counter,
-    '1: add 1\n2 invoke add 2\n3: read -> 4\n2 ok add 2',
+    '1: add 1\n2 invoke add 2\n3: read -> 9\n2 ok add 2',
     'impossible-count',
-    'impossible count: process 3 read 4, though the count before was between 1 and 3',
+    'impossible count: process 3 read 9, though the count before was between 1 and 3',
   ],
   [
     'mutex: two holders',
