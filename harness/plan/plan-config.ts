@@ -53,8 +53,7 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   );
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
-  const workloadFile = isSystemFile(given.workload) ? given.workload : undefined;
-  const plan = withSavedConfig(await withOwnCalls(planTest(loaded), workloadFile), given);
+  const plan = withSavedConfig(await withOwnCalls(planTest(loaded), workloadFileOf(given)), given);
   addPublicNames([plan.system.name, ...plan.summary.nodes]);
   const neverValid = whyNeverValid(plan, config);
   const warnings = [
@@ -123,9 +122,13 @@ async function loadSystem(config: TestConfig): Promise<Pick<TestConfig, 'system'
 }
 
 /** Throws UsageError. */
-async function loadWorkload({ workload }: TestConfig): Promise<Pick<TestConfig, 'workload'>> {
-  const isFile = typeof workload === 'string' && isSystemFile(workload);
-  return { workload: isFile ? await workloadFromFile(workload) : workload };
+async function loadWorkload(config: TestConfig): Promise<Pick<TestConfig, 'workload'>> {
+  const file = workloadFileOf(config);
+  return { workload: file === undefined ? config.workload : await workloadFromFile(file) };
+}
+
+function workloadFileOf({ workload }: TestConfig): string | undefined {
+  return typeof workload === 'string' && isSystemFile(workload) ? workload : undefined;
 }
 
 /** The recording sets the faults and the time limit, and the defaults for nodes and seed. Throws UsageError. */

@@ -110,8 +110,10 @@ function buggyOperations({ model, calls, resultOf }: Subject, below: Below): rea
 
 /** The calls whose copy, without a result and within the same interval, makes the operations linearizable. */
 function explainingCalls(model: Model<unknown>, operations: readonly Operation[]): readonly number[] {
-  const explains = ({ result: _, ...copy }: Operation): boolean =>
-    everyOrder(model, [...operations, copy]).linearizable;
+  const explains = (operation: Operation): boolean => {
+    const { result: _, ...copy } = operation;
+    return everyOrder(model, [...operations, copy]).linearizable;
+  };
   return operations.filter(explains).map(({ id }) => id);
 }
 
