@@ -6,6 +6,7 @@ import { UsageError } from '../core/errors.ts';
 import { knownSpelling } from '../core/known-spelling.ts';
 import { addPublicNames } from '../core/secrets/known-secrets.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
+import { withOwnCalls } from './checks/own-calls.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { callName, callValue } from './faults/call-targets.ts';
@@ -53,7 +54,7 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   );
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
-  const plan = withSavedConfig(planTest(loaded), given);
+  const plan = withSavedConfig(await withOwnCalls(planTest(loaded), workloadFileOf(given)), given);
   addPublicNames([plan.system.name, ...plan.summary.nodes]);
   const neverValid = whyNeverValid(plan, config);
   const warnings = [
@@ -122,9 +123,13 @@ async function loadSystem(config: TestConfig): Promise<Pick<TestConfig, 'system'
 }
 
 /** Throws UsageError. */
-async function loadWorkload({ workload }: TestConfig): Promise<Pick<TestConfig, 'workload'>> {
-  const isFile = typeof workload === 'string' && isSystemFile(workload);
-  return { workload: isFile ? await workloadFromFile(workload) : workload };
+async function loadWorkload(config: TestConfig): Promise<Pick<TestConfig, 'workload'>> {
+  const file = workloadFileOf(config);
+  return { workload: file === undefined ? config.workload : await workloadFromFile(file) };
+}
+
+function workloadFileOf({ workload }: TestConfig): string | undefined {
+  return typeof workload === 'string' && isSystemFile(workload) ? workload : undefined;
 }
 
 /** The recording sets the faults and the time limit, and the defaults for nodes and seed. Throws UsageError. */
