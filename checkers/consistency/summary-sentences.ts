@@ -11,6 +11,7 @@ import {
   sessionGuarantees,
 } from '../guarantees.ts';
 import { list } from '../linearizability/explain/describe-operation.ts';
+import { durationText } from '../time-text.ts';
 import { maxVersions } from './stale-reads.ts';
 
 const lossSentences = {
@@ -86,13 +87,8 @@ function ageSentences({ staleReads }: Omit<ConsistencyReport, 'summary'>, subjec
           ? `, on ${only.node}`
           : '';
   const distance = `${number} version${versions.max === 1 ? '' : 's'}`;
-  const age = ms === undefined ? distance : `${ageText(ms.max)} (${distance})`;
+  const age = ms === undefined ? distance : `${durationText(ms.max * 1e6)} (${distance})`;
   return [`${subject} were up to ${age} old${where}.`];
-}
-
-function ageText(ms: number): string {
-  if (ms >= 1000) return `${Number((ms / 1000).toPrecision(3))} s`;
-  return `${ms >= 10 ? Math.round(ms) : ms} ms`;
 }
 
 function convergenceSentences({ convergence }: Omit<ConsistencyReport, 'summary'>): string[] {

@@ -7,6 +7,7 @@ import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
 import type { Model } from '../../model.ts';
 import { operationRef } from '../../operation-reference.ts';
+import { durationText } from '../../time-text.ts';
 import { sourcesOf } from '../shrink/direct-contradiction.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { callNoun, did, noun, seconds, valueText } from './describe-operation.ts';
@@ -65,17 +66,12 @@ export function earlier(history: History, first: Operation, second: Operation): 
   const ns = history.time(to) - history.time(from);
   // Recordings without times get one event per millisecond.
   const hasClock = [from, to].some((position) => history.time(position) !== position * 1e6);
-  return hasClock && ns > 0 ? ` ${duration(ns)} earlier` : ' earlier';
+  return hasClock && ns > 0 ? ` ${durationText(ns)} earlier` : ' earlier';
 }
 
 /** ` 4 ms earlier`, or ` at the same time` if the two overlap. */
 export function when(history: History, first: Operation, second: Operation): string {
   return isBefore(first, second) ? earlier(history, first, second) : ' at the same time';
-}
-
-function duration(ns: number): string {
-  if (ns >= 1e9) return `${(ns / 1e9).toFixed(1)} s`;
-  return ns >= 1e6 ? `${Math.round(ns / 1e6)} ms` : `${Math.max(1, Math.round(ns / 1e3))} µs`;
 }
 
 export function timeAt({ history }: WithHistory, position: number): string {
