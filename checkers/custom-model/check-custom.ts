@@ -2,7 +2,10 @@
 
 import type { Budget, Checker, CheckResult } from '../checker.ts';
 import { withMissingData } from '../consistency/missing-data.ts';
+import { phases } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
+import { operationKinds } from '../history/operation-kinds.ts';
+import { bare } from '../json-errors.ts';
 import { type CheckOptions, check as checkComplete } from '../linearizability/check.ts';
 import { linearizable as linearizableComplete } from '../linearizability/linearizable.ts';
 import { type CustomModel, completeModel } from './complete-model.ts';
@@ -27,14 +30,28 @@ export function linearizable<State>(options: { readonly model: CustomModel<State
   if (typeof Object(options).step === 'function')
     throw new ModelError('linearizable takes options, not a model; write linearizable({ model })');
   const model = completeModel(options?.model);
+  const hasCustomModel = model.type === undefined && model.readsFailure === undefined;
   return {
     name: 'linearizable',
-    hasCustomModel: model.type === undefined && model.readsFailure === undefined,
+    hasCustomModel,
     async check(history, budget, recording) {
       const checker = linearizableComplete({ known: recording?.known, ...options, model });
       const result = withMissingData(checker.name, await checker.check(history, budget), history);
+      if (hasCustomModel && result.validity === 'valid') return unlessUnanswered(result, history);
       // No later operation can make a history linearizable.
       return recording?.isPartial && result.validity === 'invalid' ? { ...result, conclusive: true } : result;
     },
+  };
+}
+
+/** The model sees no failed call, so a store could pass a run by failing every call of one function. */
+function unlessUnanswered(valid: CheckResult, history: History): CheckResult {
+  const kinds = operationKinds(history);
+  const answered = new Set(kinds.filter(({ outcome }) => outcome === 'ok').map(({ f }) => f));
+  const unanswered = kinds.find(({ f }) => !answered.has(f));
+  if (unanswered === undefined || phases(history).length === 0) return valid;
+  return {
+    validity: 'unknown',
+    summary: `no call of ${bare(unanswered.f)} succeeded, so the model checked none`,
   };
 }
