@@ -4,6 +4,7 @@ import { nanosPerMs } from '../../core/time/clock.ts';
 import { simulate } from '../../generator/simulate.ts';
 import { repeat } from '../../generator/sources.ts';
 import { faultSchedule } from '../../nemesis/fault-schedule.ts';
+import type { Fault } from '../../nemesis/nemesis.ts';
 import { runPhases } from './phases.ts';
 
 const faults = ['partition', 'clock', 'kill'].map((name) => ({
@@ -19,7 +20,7 @@ const faults = ['partition', 'clock', 'kill'].map((name) => ({
 }));
 
 /** The nemesis's calls in a main phase of 100 ms, and when that phase ended. */
-function mainPhase({ callMs, skipped = '', additions = ['late-faults'] as const }: any) {
+function mainPhase(callMs: number, { skipped = '', isAdded = true } = {}) {
   const plan = runPhases({
     workload: {
       name: 'register',
@@ -28,8 +29,8 @@ function mainPhase({ callMs, skipped = '', additions = ['late-faults'] as const 
       required: ['read'],
     },
     nodes: ['n1'],
-    faults: faults as any,
-    additions,
+    faults: faults as unknown as Fault[],
+    additions: isAdded ? ['late-faults'] : [],
     rate: 100,
     warmUpMs: 0,
     timeLimitMs: 100,
@@ -51,22 +52,22 @@ function mainPhase({ callMs, skipped = '', additions = ['late-faults'] as const 
 }
 
 it('ends on time if every fault has taken effect', () => {
-  expect(mainPhase({ callMs: 0 }).endMs).toBe(100);
+  expect(mainPhase(0).endMs).toBe(100);
 });
 
 it('goes on for a fault that slow calls have kept from its turn', () => {
-  const injected = (additions: readonly string[]) =>
-    mainPhase({ callMs: 55, additions }).calls.filter((f) => !f.startsWith('heal-'));
-  expect(injected([])).toHaveLength(2);
-  expect(injected(['late-faults']).toSorted()).toEqual(['clock', 'kill', 'partition']);
+  const injected = (isAdded: boolean) =>
+    mainPhase(55, { isAdded }).calls.filter((f) => !f.startsWith('heal-'));
+  expect(injected(false)).toHaveLength(2);
+  expect(injected(true).toSorted()).toEqual(['clock', 'kill', 'partition']);
 });
 
 it('leaves a late fault in force until its own heal', () => {
-  const { calls, endMs } = mainPhase({ callMs: 34 });
+  const { calls, endMs } = mainPhase(34);
   expect(calls.at(-1)).toBe(`heal-${calls[2]}`);
   expect(endMs).toBeGreaterThan(150);
 });
 
 it('gives up on a fault that is always skipped, after the time limit again', () => {
-  expect(mainPhase({ callMs: 0, skipped: 'kill' }).endMs).toBe(200);
+  expect(mainPhase(0, { skipped: 'kill' }).endMs).toBe(200);
 });
