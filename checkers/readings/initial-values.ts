@@ -45,14 +45,14 @@ export function askAboutStart(
   }
 }
 
-/** Whether a call wrote the value, even in vain. A 0 or an amount is so common that only an earlier call on the same key counts. */
+/** Whether a call wrote the value, even in vain. A zero value or an amount is so common that only an earlier call on the same key counts. */
 function isWritten(history: History, culprit: number, value: Json): boolean {
   for (let id = 0; id < history.length; id++) {
     const [f, argument] = [history.f(id), history.value(id)];
     if (history.type(id) !== 'invoke' || !/^(?:write|cas|put|add|append|enqueue|push)$/.test(f)) continue;
     if (!sameValue(f === 'cas' ? Object(argument)[1] : argument, value)) continue;
     const [isEarlier, isOnKey] = [id < history.partner(culprit), history.key(id) === history.key(culprit)];
-    if (value === 0 || f === 'add' ? isEarlier && isOnKey : isEarlier || isOnKey) return true;
+    if (value === 0 || value === '' || f === 'add' ? isEarlier && isOnKey : isEarlier || isOnKey) return true;
   }
   return false;
 }

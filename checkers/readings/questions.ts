@@ -39,10 +39,10 @@ const table = {
     answers: ['fields-are-details', 'fields-mark-timeouts'],
     assumption: '%s marks the calls that timed out or were refused',
   },
-  falseIsAbsent: {
-    text: 'did the read fail, or find nothing?',
-    answers: ['false-is-failure', 'false-is-absent'],
-    assumption: 'a read with ok false found nothing',
+  falseIsAnswer: {
+    text: 'did it fail, or is that its answer?',
+    answers: ['false-is-failure', 'false-is-answer'],
+    assumption: 'a call with ok false found nothing, or no match',
     isTried: 'without a violation',
     isAboutText: true,
   },

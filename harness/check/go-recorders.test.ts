@@ -265,8 +265,8 @@ describe('a field that may mark timeouts', () => {
 it('asks whether a read with ok false found nothing', async () => {
   const answered = calls('').filter(({ timedOut, value }) => !timedOut && value !== 'c');
   const text = JSON.stringify(answered.map((call) => ({ ...flat(call), ok: call.value !== '' })));
-  expect(await checkText(text)).toMatch(/^UNKNOWN: a read has ok false/);
-  expect(await checkText(text, '--assume false-is-absent')).toMatch(/^INVALID/);
+  expect(await checkText(text)).toMatch(/^UNKNOWN: a call has ok false/);
+  expect(await checkText(text, '--assume false-is-answer')).toMatch(/^INVALID/);
 });
 
 describe('numbered functions', () => {

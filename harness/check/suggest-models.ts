@@ -49,7 +49,9 @@ function findRefused(history: History, spec: BuiltInChecker): RefusedOperation |
  * push and pop, or the only model that does.
  */
 export function defaultModel(loaded: LoadedHistory): string | undefined {
-  const preferred = ['register', 'cas-register', 'stack'].find((model) =>
+  // A register supports a history whose every cas failed, but would not check the refusals.
+  const hasCas = hasOperation(loaded.history, ({ f }) => f === 'cas');
+  const preferred = [...(hasCas ? [] : ['register']), 'cas-register', 'stack'].find((model) =>
     supportsCalls(loaded, { checker: 'linearizable', model }),
   );
   const [only, ...others] = preferred === undefined ? fittingCheckers(loaded) : [preferred];

@@ -26,6 +26,7 @@ import { unrecordedPolls } from './unrecorded-polls.ts';
 import { unusedErrors } from './unused-errors.ts';
 import { type UpdateRule, updateResults } from './update-results.ts';
 import { wrappedValues } from './wrapped-values.ts';
+import { zeroAfterDelete } from './zero-after-delete.ts';
 import { zeroCounts } from './zero-counts.ts';
 
 interface CallSettings {
@@ -56,6 +57,7 @@ const register = [
   answeringErrors({ f: 'read', clear: 'absent' }),
   updateResults({ write, cas: conditional, delete: { isModeled: isExistenceFlag } }),
   deleteResults,
+  zeroAfterDelete,
 ];
 
 const versionedRegister = [

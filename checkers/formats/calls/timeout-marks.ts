@@ -3,9 +3,10 @@
 import { phases } from '../../faults/fault-spans.ts';
 import { mayBeUnanswered, meaningOf } from '../../history/error-meanings.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
+import { isJsonObject, type Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { countOperations, type ExtraField, extraFields } from '../fields/extra-fields.ts';
-import { roleOf } from '../fields/field-roles.ts';
+import { roleOf, saysUnanswered } from '../fields/field-roles.ts';
 import { isUnset } from '../records/structs/record-fields.ts';
 import { outcomes } from '../table/table-calls.ts';
 import { plainName } from '../table/table-columns.ts';
@@ -53,10 +54,18 @@ function markedCompletions(loaded: LoadedHistory, { name, values }: ExtraField):
     if (history.f(index) === 'cas' && value === false && trues > 0) return true;
     if (areSuccessesAssumed !== true) return false;
     if (typeof value === 'boolean') return value === mark;
+    if (isJsonObject(value) && Object.entries(value).some(saysTimeout)) return true;
     if (typeof value !== 'string') return namesError && !isUnset(value);
     if ((outcomes.get(value.toLowerCase()) ?? 'ok') !== 'ok') return true;
     return namesError ? !isAcknowledgement(value) : mayBeUnanswered(meaningOf({ code: value }));
   });
   const calls = countOperations(history, history.raw.columns.type.keys());
   return marked.length < calls ? marked.map(([index]) => index) : [];
+}
+
+/** For a member of a field such as Porcupine's `Metadata`. */
+function saysTimeout([name, value]: readonly [string, Json]): boolean {
+  return (
+    saysUnanswered(name, value) || (typeof value === 'string' && mayBeUnanswered(meaningOf({ code: value })))
+  );
 }

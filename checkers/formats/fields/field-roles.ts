@@ -129,8 +129,7 @@ export function reportsNoEffect(name: string, value: Json, f: string): boolean {
 /** Whether the field reports an error, after which the outcome may be unknown. */
 export function reportsError(name: string, value: Json, f: string): boolean {
   const role = roleOf(name);
-  if (role === 'failure') return isSet(name, value);
-  if (role === 'completion') return isFalse(value);
+  if (role === 'failure') return isTrue(value);
   if (role !== 'status' || typeof value === 'object') return false;
   const status = String(value);
   if (status === '404') return !readCalls.has(f) && f !== 'delete';
@@ -140,12 +139,10 @@ export function reportsError(name: string, value: Json, f: string): boolean {
 /** Whether the field says that the call got no answer, and not only that it failed. */
 export function saysUnanswered(name: string, value: Json): boolean {
   if (roleOf(name) === 'completion') return isFalse(value);
-  return new RegExp(`(?:^|_)(?:${unansweredWords})$`).test(plainName(name)) && isSet(name, value);
+  return new RegExp(`(?:^|_)(?:${unansweredWords})$`).test(plainName(name)) && isTrue(value);
 }
 
-/** A `timeout` of 1 may be a second. */
-function isSet(name: string, value: Json): boolean {
-  if (value === 1) return plainName(name) !== 'timeout';
+function isTrue(value: Json): boolean {
   return value === true || (typeof value === 'string' && /^(?:true|t|yes)$/i.test(value));
 }
 

@@ -5,15 +5,18 @@ import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { type Json, sameValue } from '../../json.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { type Fields, processIn } from '../rules/imported-operation.ts';
-import { columnsOf, plainName } from '../table/table-columns.ts';
+import { columnsOf, plainName, splitUnit } from '../table/table-columns.ts';
 import { CallRecords } from './call-records.ts';
 import { mapAdvice } from './map-records.ts';
 import type { RecordForm } from './record-form.ts';
+import { isUnset } from './structs/record-fields.ts';
 
 const phaseNames = /^(?:kind|type|event|phase|event_(?:type|kind)|ev)$/;
 const callWords = /^:?(?:call|invoke|invocation|start|begin|request)$/i;
 const returnWords = /^:?(?:return|ret|response|complete|completion|end|done)$/i;
 const outcomeWords = /^:?(?:ok|fail|info|unknown|timeout|error)$/i;
+const timeNames =
+  /^(?:(?:t|ts|time|timestamp|at|clock|wall|elapsed|mono|unix|tick|nanos?|ns|us|ms)(?:_|$))+$/;
 const idNames = /^(?:(?:op|operation|call|request|req)_)?id$/;
 
 /** The field that says that this record is a call. In Porcupine's `Event`, `Kind` is false for a call and true for a return. */
@@ -34,28 +37,28 @@ interface Event {
 
 export class PairedEvents implements RecordForm {
   readonly #phase: string;
-  readonly #id: string | undefined;
   readonly #time: string | undefined;
-  readonly #calls: Event[] = [];
+  readonly #events: Event[] = [];
   readonly #returns = new Map<Event, Event>();
-  /** The calls without a return so far, by their client and ID. */
-  readonly #open = new Map<string, Event>();
+  /** The calls without a return so far, by their ID and then their client. */
+  readonly #open = new Map<string, Map<string, Event>>();
 
   /** `phase`: see {@link phaseNameOf}. */
   constructor(first: Fields, phase: string) {
     const names = [...first.keys()];
     this.#phase = phase;
-    this.#id = names.find((name) => idNames.test(plainName(name)));
-    this.#time = columnsOf(names).time?.name;
+    this.#time = columnsOf(names).time?.name ?? names.find((name) => timeNames.test(plainName(name)));
   }
 
   add(fields: Fields, place: Place): void {
-    const event = { fields, place, position: this.#calls.length + this.#returns.size };
+    const event = { fields, place, position: this.#events.length };
+    this.#events.push(event);
     const phase = fields.get(this.#phase);
-    const identity = JSON.stringify([processIn(fields), this.#id && fields.get(this.#id)]);
+    const id = JSON.stringify(fields.get([...fields.keys()].find(isIdName) ?? '') ?? 0);
+    const client = JSON.stringify(processIn(fields) ?? 0);
+    const open = this.#open.getOrInsertComputed(id, () => new Map());
     if (isCall(phase)) {
-      this.#calls.push(event);
-      this.#open.set(identity, event);
+      open.set(client, event);
       return;
     }
     const isReturn = typeof phase === 'string' ? returnWords.test(phase) || outcomeWords.test(phase) : phase;
@@ -64,42 +67,72 @@ export class PairedEvents implements RecordForm {
         `${this.#phase} is ${JSON.stringify(phase ?? null)}, which is neither a call nor a return; remove the record, ${mapAdvice}`,
         place,
       );
-    const call = this.#open.get(identity);
+    // Porcupine needs no client in a return.
+    const caller = client === '0' && open.size === 1 ? [...open.keys()].join() : client;
+    const call = open.get(caller);
     if (call === undefined)
       throw new FormatError('this return has no call before it with the same client and ID', place);
-    this.#open.delete(identity);
+    open.delete(caller);
+    if (open.size === 0) this.#open.delete(id);
     this.#returns.set(call, event);
   }
 
   end(history: ImportedHistory): void {
-    history.hasOnlyOrder = this.#time === undefined;
+    const time = this.#orderingTime(history);
+    history.hasOnlyOrder = time === undefined;
     const records = new CallRecords();
-    for (const call of this.#calls) records.add(this.#wholeCall(call, this.#returns.get(call)), call.place);
+    for (const call of this.#events.filter(({ fields }) => isCall(fields.get(this.#phase))))
+      records.add(this.#wholeCall(call, time), call.place);
     records.end(history);
   }
 
-  #wholeCall(call: Event, end: Event | undefined): Fields {
+  /** The field whose times order the events; undefined if their lines do. */
+  #orderingTime({ reading }: ImportedHistory): string | undefined {
+    const name = this.#time;
+    if (name === undefined) return undefined;
+    const times = this.#events.map(({ fields }) => roughTime(fields.get(name)));
+    const backward = this.#events.find(
+      ({ position }) => times[position]! < (times[position - 1] ?? -Infinity),
+    );
+    if (backward === undefined) return name;
+    return reading.assumes('timeOrder', `the time goes backward on line ${backward.place.line}`)
+      ? name
+      : undefined;
+  }
+
+  #wholeCall(call: Event, time: string | undefined): Fields {
+    const end = this.#returns.get(call);
     const record = this.#ownFields(call, 'input');
     for (const [name, value] of end === undefined ? [] : this.#ownFields(end, 'output')) {
       // A return may repeat its call's fields, or leave them at their zero values.
-      const isRepeated = record.has(name) && (sameValue(value, record.get(name)) || value === '');
+      const isUnused = record.has(name) && isUnset(value);
       const isEcho = name === 'output' && sameValue(value, record.get('input'));
-      if (!isRepeated && !isEcho) record.set(name, value);
+      if (!isUnused && !isEcho) record.set(name, value);
     }
     const phase = end?.fields.get(this.#phase);
     if (typeof phase === 'string' && outcomeWords.test(phase)) record.set('outcome', phase.replace(/^:/, ''));
-    const suffix = this.#time === undefined ? 'ns' : plainName(this.#time).replace(/^[a-z]+_?/, '');
-    return record.set(`start_${suffix}`, this.#timeOf(call)).set(`end_${suffix}`, this.#timeOf(end));
+    const timeOf = ({ fields, position }: Event): Json =>
+      time === undefined ? position : (fields.get(time) ?? null);
+    const unit = time === undefined ? 'ns' : (splitUnit(plainName(time)).unit ?? 'time');
+    return record
+      .set(`start_${unit}`, timeOf(call))
+      .set(`end_${unit}`, end === undefined ? null : timeOf(end));
   }
 
   /** The event's `value` is the call's input or output. */
   #ownFields({ fields }: Event, side: 'input' | 'output'): Map<string, Json> {
-    const names = [...fields.keys()].filter((name) => ![this.#phase, this.#id, this.#time].includes(name));
+    const names = [...fields.keys()].filter(
+      (name) => name !== this.#phase && name !== this.#time && !isIdName(name),
+    );
     return new Map(names.map((name) => [/^value$/i.test(name) ? side : name, fields.get(name) ?? null]));
   }
+}
 
-  #timeOf(event: Event | undefined): Json {
-    if (event === undefined) return null;
-    return this.#time === undefined ? event.position : (event.fields.get(this.#time) ?? null);
-  }
+function isIdName(name: string): boolean {
+  return idNames.test(plainName(name));
+}
+
+/** A number or a date, exact enough to show whether logs were joined. */
+function roughTime(time: Json | undefined): number {
+  return typeof time === 'string' && Number.isNaN(Number(time)) ? Date.parse(time) : Number(time);
 }

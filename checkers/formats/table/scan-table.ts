@@ -345,11 +345,8 @@ class TableScanner {
     const type = outcomes.get(name);
     if (type === undefined || type === 'invoke') throw new UnsupportedTable();
     const { header, columns } = this.#layout;
-    // In a result column, the meaning of true and false depends on the function.
-    if (
-      (name === 'true' || name === 'false') &&
-      isResultColumn(header.cells[columns.roles.get('type') ?? -1] ?? '')
-    )
+    // In a result column, a word such as true or pending may be what the call returned.
+    if (name !== type && isResultColumn(header.cells[columns.roles.get('type') ?? -1] ?? ''))
       throw new UnsupportedTable();
     return typeCode[type] + (vagueFailures.includes(name) ? UNCONFIRMED : 0);
   }

@@ -105,7 +105,7 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
     all.some((each) => queryFunctions.has(each.f) && wins(each));
   // A column that has only the outcomes of writes may have the results of reads.
   const written = new Set(hasResults ? rows.map(({ cells }) => resultCells(cells).value) : []);
-  for (const word of ['', ...outcomes.keys()]) written.delete(word);
+  written.delete('');
   const isAbsentKey = absentKeyTest(rows.map(({ cells }) => cells[roles.get('key') ?? -1] ?? ''));
   return rows.map(({ line, cells }, row) => {
     const cell = (role: Role): string => cells[roles.get(role) ?? -1] ?? '';
@@ -117,7 +117,7 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       const message = `f is ${f}, which is an outcome; add an f column with read, write and so on`;
       throw new FormatError(message, { line });
     }
-    const isWrittenValue = queryFunctions.has(f) && written.has(cell('type'));
+    const isWrittenValue = queryFunctions.has(f) && cell('value') === '' && written.has(cell('type'));
     const hasResultAsType = hasResults && (/^[[{]/.test(cell('type')) || isWrittenValue);
     const outcome = hasResultAsType
       ? ''
@@ -188,7 +188,7 @@ function outcomeOfError(f: string, error: string): Type | undefined {
 
 /** What programs write in place of an error if there was none. */
 function saysNoError(text: string): boolean {
-  return /^(?:ok|<nil>|false|0)$/i.test(text);
+  return /^(?:ok|success|<nil>|false|0)$/i.test(text);
 }
 
 export function isPlainWrite(f: string): boolean {

@@ -34,7 +34,7 @@ const names: Readonly<Record<Role, readonly string[]>> = {
   process: processNames,
   // `type` is the function if no other column is, and otherwise the outcome.
   f: splitNames(
-    'f op operation function func fn op_type operation_type op_kind op_name call method action command cmd kind type',
+    'f op operation function func fn op_type operation_type op_kind op_name call method action command type kind cmd',
   ),
   key: splitNames('key k register object key_name register_id object_id'),
   value: splitNames(
@@ -49,10 +49,12 @@ function splitNames(words: string): readonly string[] {
   return words.split(' ');
 }
 
-const starts =
-  /^(?:start|started|begin|began|begun|invoke|invoked|invocation|inv|call|called|request|req|sent|issued)$/;
+const starts = /^(?:start|started|begin|began|begun|invoke|invoked|invocation|call|called|request|sent)$/;
 const ends =
-  /^(?:end|ended|finish|finished|complete|completed|completion|return|returned|ret|response|resp|res|respond|responded|done|stop|stopped|received)$/;
+  /^(?:end|ended|finish|finished|complete|completed|completion|return|returned|response|responded|done|stop|stopped|received)$/;
+/** Abbreviations, which may as well be a request's number or a result. */
+const shortStarts = /^(?:inv|req|issued)$/;
+const shortEnds = /^(?:ret|resp|res|respond)$/;
 /** Names that mean a time even without a suffix such as `_at` or `_ms`. */
 const plainTimes =
   /^(?:start|started|begin|began|invoke|invoked|end|ended|finish|finished|complete|completed)$/;
@@ -84,8 +86,10 @@ export function columnsOf(cells: readonly string[]): TableColumns {
   const time = start === undefined && end === undefined ? timeAt(events) : undefined;
   // `call` and `return` are times if no other columns are.
   if (time === undefined) {
-    start ??= timeAt(starts, true);
-    end ??= timeAt(ends, true);
+    start ??= timeAt(/^call$/, true) ?? timeAt(starts, true);
+    end ??= timeAt(/^return$/, true) ?? timeAt(ends, true);
+    start ??= timeAt(shortStarts) ?? timeAt(shortStarts, true);
+    end ??= timeAt(shortEnds) ?? timeAt(shortEnds, true);
   }
   const roles = new Map<Role, number>();
   for (const [role, known] of Object.entries(names) as [Role, readonly string[]][]) {
@@ -154,7 +158,7 @@ export function plainName(name: string): string {
     .replaceAll(/^_+|_+$/g, '');
 }
 
-function splitUnit(name: string): { readonly word: string; readonly unit: Unit | undefined } {
+export function splitUnit(name: string): { readonly word: string; readonly unit: Unit | undefined } {
   for (const [suffix, unit] of units) {
     if (suffix.test(name)) return { word: name.replace(suffix, ''), unit };
   }

@@ -1,6 +1,7 @@
 // A struct has no pair, so the two values of a compare-and-set are in two of its fields.
 
-import { reportsNoEffect } from '../../fields/field-roles.ts';
+import { reportsNoEffect, roleOf } from '../../fields/field-roles.ts';
+import type { Fields } from '../../rules/imported-operation.ts';
 import { isPlainWrite } from '../../table/table-calls.ts';
 import { plainName } from '../../table/table-columns.ts';
 import {
@@ -31,6 +32,10 @@ export const casFields: RecordStep = (records) => {
   const next = others.find((name) => newNames.test(plainName(name))) ?? value;
   const functionOf = functionReader(records);
   const storesEmpty = records.some((record) => isPlainWrite(functionOf(record)) && record.get(value) === '');
+  // If every cas was refused, `omitempty` leaves nothing that says so.
+  const lacksOutcomes =
+    (['type', 'error'] as const).every((role) => nameOfRole(names, role) === undefined) &&
+    records.every((record) => !isCas(functionOf(record)) || others.every((name) => !isReply(record, name)));
   return records.map((record) => {
     if (!isCas(functionOf(record))) {
       const unused = [expected, next].filter((name) => name !== value && isUnset(record.get(name)));
@@ -42,6 +47,12 @@ export const casFields: RecordStep = (records) => {
     const wasRefused = others.some((name) => reportsNoEffect(name, record.get(name) ?? null, 'cas'));
     const expectsAbsence = from === '' && !storesEmpty && !wasRefused;
     const pair = [expectsAbsence ? null : from, record.get(next) ?? record.get(value) ?? null];
-    return changed(record, { [expected]: undefined, [next]: undefined, [value]: pair, [f]: 'cas' });
+    const call = { [value]: pair, [f]: 'cas', ...(lacksOutcomes && { 'outcome:omitted': true }) };
+    return changed(record, { [expected]: undefined, [next]: undefined, ...call });
   });
 };
+
+function isReply(record: Fields, name: string): boolean {
+  const value = record.get(name);
+  return typeof value === 'boolean' || (value !== undefined && roleOf(name) === 'result');
+}

@@ -2,9 +2,9 @@
 // even one that means something.
 
 import { bare } from '../../../json-errors.ts';
-import { reportsNoEffect, roleOf } from '../../fields/field-roles.ts';
+import { reportsNoEffect, roleOf, saysUnanswered } from '../../fields/field-roles.ts';
 import type { Fields } from '../../rules/imported-operation.ts';
-import { isPlainWrite } from '../../table/table-calls.ts';
+import { isPlainWrite, queryFunctions } from '../../table/table-calls.ts';
 import { plainName, resultNameOf } from '../../table/table-columns.ts';
 import {
   changed,
@@ -13,6 +13,7 @@ import {
   isDelete,
   isRead,
   isUnset,
+  nameOfRole,
   namesOf,
   otherNames,
   type RecordStep,
@@ -27,11 +28,20 @@ function isFlag(records: Records, name: string): boolean {
   return records.every((record) => typeof (record.get(name) ?? false) === 'boolean');
 }
 
+/** Whether the flag is false, or is left out although other calls of the same function set it. */
+function falseTest(records: Records, name: string): (record: Fields) => boolean {
+  const functionOf = functionReader(records);
+  if (records.some((record) => record.get(name) === false)) return (record) => record.get(name) === false;
+  const withFlag = new Set(records.filter((record) => record.get(name) === true).map(functionOf));
+  return (record) => record.get(name) !== true && withFlag.has(functionOf(record));
+}
+
 /** By its name alone, a flag such as `completed` would be the end time. */
 export const flagsNamedLikeTimes: RecordStep = (records) => {
   const name = namesOf(records).find((each) => roleOf(each) === 'completion' && isFlag(records, each));
   if (name === undefined || !records.some((record) => record.get(name) === true)) return records;
-  return records.map((record) => changed(record, { [name]: undefined, answered: record.get(name) === true }));
+  const isFalse = falseTest(records, name);
+  return records.map((record) => changed(record, { [name]: undefined, answered: !isFalse(record) }));
 };
 
 /** Gives each flag the meaning that it has in this file. */
@@ -40,22 +50,27 @@ export const flags: RecordStep = (records, context) =>
     if (absenceNames.test(plainName(name)) && isFlag(all, name)) return asAbsence(all, name);
     const isSuccess = roleOf(name) === 'success' && isFlag(all, name);
     if (!isSuccess || !all.some((record) => record.get(name) === true)) return all;
-    return isAboutWrites(all, name) ? asOutcome(all, name, context) : asResult(all, name, context);
+    return mayBeOutcome(all, name) ? asOutcome(all, name, context) : asResult(all, name, context);
   }, records);
 
+/** A flag that writes set too describes the value. */
 function asAbsence(records: Records, name: string): Records {
+  const functionOf = functionReader(records);
+  if (records.some((record) => record.get(name) === true && isPlainWrite(functionOf(record)))) return records;
   return records.map((record) =>
     changed(record, { [name]: undefined, ...(record.get(name) === true && { found: false }) }),
   );
 }
 
-/** If no write has the flag, they may all have failed, unless some read returned one of their values. */
-function isAboutWrites(records: Records, name: string): boolean {
+/** False if the flag is false for all writes, although some read returned one of their values. */
+function mayBeOutcome(records: Records, name: string): boolean {
   const [functionOf, valueOf] = [functionReader(records), readerOf(records, 'value')];
   const isCasFlag = reportsNoEffect(name, false, 'cas') && !reportsNoEffect(name, false, 'write');
   if (isCasFlag) return false;
   const writes = records.filter((record) => isPlainWrite(functionOf(record)));
   if (writes.some((write) => write.get(name) === true)) return true;
+  const writesFalse = records.some((record) => record.get(name) === false);
+  if (writesFalse && !writes.some((write) => write.get(name) === false)) return true;
   const result = resultNameOf(otherNames(records)) ?? '';
   const written = new Set(writes.map(valueOf).filter((value) => !isUnset(value)));
   const reads = records.filter((record) => isRead(functionOf(record)));
@@ -77,27 +92,26 @@ function asResult(records: Records, name: string, { notes }: StepContext): Recor
   });
 }
 
-/** The flag says whether a call succeeded. For a read, Go's `ok` may also say whether it found its key. */
+/** The flag says whether a call succeeded. False without an error may also be an answer, such as "not found" or "no match". */
 function asOutcome(records: Records, name: string, { reading }: StepContext): Records {
   const [functionOf, errorOf] = [functionReader(records), readerOf(records, 'error')];
-  const isSet = (record: Fields): boolean => record.get(name) === true;
-  const omitsFalse = !records.some((record) => record.get(name) === false);
-  const withFlag = new Set(records.filter(isSet).map(functionOf));
-  const isFalse = (record: Fields): boolean =>
-    omitsFalse ? !isSet(record) && withFlag.has(functionOf(record)) : record.get(name) === false;
-  const unexplained = records.filter((record) => isFalse(record) && isUnset(errorOf(record)));
-  const mayMeanAbsent =
-    plainName(name) === 'ok' &&
-    unexplained.some((record) => isRead(functionOf(record))) &&
-    !unexplained.some((record) => isPlainWrite(functionOf(record))) &&
-    !namesOf(records).some((other) => roleOf(other) === 'presence');
-  const absent = new Set(
-    mayMeanAbsent && reading.assumes('falseIsAbsent', `a read has ${bare(name)} false`)
-      ? unexplained.filter((record) => isRead(functionOf(record)))
-      : [],
-  );
+  const names = namesOf(records);
+  const isFalse = falseTest(records, name);
+  const isExplained = (record: Fields): boolean =>
+    !isUnset(errorOf(record)) || names.some((other) => saysUnanswered(other, record.get(other) ?? null));
+  const unexplained = records.filter((record) => isFalse(record) && !isExplained(record));
+  const mayMeanAbsent = plainName(name) === 'ok' && !names.some((other) => roleOf(other) === 'presence');
+  const mayBeAnswer = (f: string): boolean => isCas(f) || (mayMeanAbsent && queryFunctions.has(f));
+  const candidates = unexplained.filter((record) => mayBeAnswer(functionOf(record)));
+  const isInDoubt =
+    name === nameOfRole(names, 'type') &&
+    candidates.length > 0 &&
+    !unexplained.some((record) => isPlainWrite(functionOf(record)));
+  const areAnswers = isInDoubt && reading.assumes('falseIsAnswer', `a call has ${bare(name)} false`);
+  const answers = new Set(areAnswers ? candidates : []);
   return records.map((record) => {
-    if (absent.has(record)) return changed(record, { [name]: true, found: false });
-    return omitsFalse && isFalse(record) ? changed(record, { [name]: false }) : record;
+    if (answers.has(record))
+      return changed(record, { [name]: true, [isCas(functionOf(record)) ? 'swapped' : 'found']: false });
+    return isFalse(record) ? changed(record, { [name]: false }) : record;
   });
 }

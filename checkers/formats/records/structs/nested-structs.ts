@@ -1,16 +1,18 @@
 // Porcupine's operations, and most records that are modeled on them, keep a call's members in an `input` and an `output`.
 
 import { FormatError } from '../../../history/history-file-error.ts';
-import { isJsonObject, type Json, sameValue } from '../../../json.ts';
+import { canonicalJson, isJsonObject, type Json, sameValue } from '../../../json.ts';
 import { bare } from '../../../json-errors.ts';
 import { isVersionName, roleOf } from '../../fields/field-roles.ts';
 import type { Fields } from '../../rules/imported-operation.ts';
-import { columnsOf, plainName } from '../../table/table-columns.ts';
+import { columnsOf, plainName, type Role } from '../../table/table-columns.ts';
 import { mapAdvice } from '../map-records.ts';
 import {
   changed,
   functionReader,
+  isDelete,
   isRead,
+  isUnset,
   nameOfRole,
   namesOf,
   type RecordStep,
@@ -31,20 +33,50 @@ interface Struct {
 export const nestedStructs: RecordStep = (records) => {
   const input = structsIn(records, inputNames).find((struct) => describesCall(struct, records));
   const calls = input === undefined ? records : flattened(records, input, 'input');
-  // A store of documents returns objects, and the checker of key-value stores reads the versions in a reply itself.
-  const storesObjects = (): boolean => calls.map(readerOf(calls, 'value')).some(isJsonObject);
-  const output = structsIn(calls, outputNames).find(
-    (struct) => describesReply(struct) && (input !== undefined || !struct.members.some(isVersionName)),
-  );
-  if (output === undefined || (input === undefined && storesObjects())) return calls;
-  return flattened(input === undefined ? calls : withoutReadArguments(calls), output, 'output');
+  const output = structsIn(calls, outputNames).find(describesReply);
+  if (output === undefined || returnsDocuments(calls, output, readerOf(calls, 'value'))) return calls;
+  if (input === undefined && isRawReply(calls, output)) return calls;
+  const marked = withMissingOutputs(calls, output);
+  return flattened(input === undefined ? marked : withoutUnusedArguments(marked), output, 'output');
 };
 
-/** A generator may give every call a value. In a read's input, that is not what it returned. */
-function withoutReadArguments(records: Records): Records {
-  const [functionOf, value] = [functionReader(records), nameOfRole(namesOf(records), 'value') ?? 'value'];
+/** Whether some output is an object that was written. An object with one member is more likely a struct. */
+function returnsDocuments(
+  records: Records,
+  { name }: Struct,
+  argumentOf: (record: Fields) => Json | undefined,
+): boolean {
+  const isDocument = (value: Json | undefined): value is Json =>
+    isJsonObject(value) && Object.keys(value).length > 1;
+  const written = new Set(records.map(argumentOf).filter(isDocument).map(canonicalJson));
+  return written.size > 0 && records.some((record) => written.has(canonicalJson(record.get(name) ?? null)));
+}
+
+/** Whether the reply only accompanies the results, or is for the checker of key-value stores, which reads its versions. */
+function isRawReply(records: Records, { members }: Struct): boolean {
+  const [functionOf, valueOf] = [functionReader(records), readerOf(records, 'value')];
+  const hasResult = (record: Fields): boolean => isRead(functionOf(record)) && !isUnset(valueOf(record));
+  const storesObjects = records.map(valueOf).some(isJsonObject);
+  return members.some(isVersionName) || storesObjects || records.some(hasResult);
+}
+
+/** A call that lacks the output of the other calls of its function may have timed out. A flag raises that question. */
+function withMissingOutputs(records: Records, { name }: Struct): Records {
+  const functionOf = functionReader(records);
+  const withOutput = new Set(records.filter((record) => isJsonObject(record.get(name))).map(functionOf));
   return records.map((record) =>
-    isRead(functionOf(record)) ? changed(record, { [value]: undefined }) : record,
+    record.get(name) === null && withOutput.has(functionOf(record))
+      ? changed(record, { [`${name}:null`]: true })
+      : record,
+  );
+}
+
+/** A generator may give every call a value. In a read's input, that is not what it returned. */
+function withoutUnusedArguments(records: Records): Records {
+  const [functionOf, value] = [functionReader(records), nameOfRole(namesOf(records), 'value') ?? 'value'];
+  const hasArgument = (f: string): boolean => !isRead(f) && !isDelete(f);
+  return records.map((record) =>
+    hasArgument(functionOf(record)) ? record : changed(record, { [value]: undefined }),
   );
 }
 
@@ -64,7 +96,11 @@ function describesCall({ name, members }: Struct, records: Records): boolean {
   const others = namesOf(records).filter((each) => each !== name);
   if (nameOfRole(others, 'value') !== undefined) return false;
   const { roles } = columnsOf(members);
-  return members.length === 0 || roles.has('f') || roles.has('key') || roles.has('value');
+  const completes = (role: Role): boolean => roles.has(role) && nameOfRole(others, role) === undefined;
+  if (members.length === 0 || completes('f') || completes('key')) return true;
+  const isReadBack = (output: Struct): boolean =>
+    returnsDocuments(records, output, (record) => record.get(name));
+  return roles.has('value') && !structsIn(records, outputNames).some(isReadBack);
 }
 
 function describesReply({ members }: Struct): boolean {

@@ -57,11 +57,16 @@ function functionsOf(byCode: ReadonlyMap<Code, Records>, records: Records): Map<
     return has(result) ? 'get' : 'delete';
   };
   const functions = new Map(Array.from(byCode, ([code, calls]) => [code, shapeOf(calls)]));
+  // A second argument, such as that of a cas, is in the calls of only one function.
+  const isArgument = (name: string): boolean =>
+    /val|arg/i.test(name) &&
+    [...byCode.values()].filter((calls) => calls.some((call) => !isUnset(call.get(name)))).length === 1;
+  if (others.some((name) => name !== result && name !== expected && isArgument(name))) return undefined;
   const gets = byCode.get(functions.keys().find((code) => functions.get(code) === 'get') ?? Number.NaN);
   if (gets === undefined) return undefined;
   const written = new Set(records.map(readerOf(records, 'value')).map((each) => canonicalJson(each ?? null)));
   const results = gets.map((get) => get.get(result) ?? null).filter((each) => !isUnset(each));
-  const readsPuts = 2 * results.filter((each) => written.has(canonicalJson(each))).length > results.length;
+  const readsPuts = results.every((each) => written.has(canonicalJson(each)));
   const mayAppend = functions.get(0) === 'get' && functions.get(2) === 'put';
   if (mayAppend && functions.keys().every((code) => Number(code) < porcupineFunctions.length)) {
     const isPorcupine = (functions.get(1) ?? 'put') === 'put' && (functions.has(1) || !readsPuts);

@@ -2,6 +2,7 @@
 
 import { casFields } from './cas-fields.ts';
 import { flags, flagsNamedLikeTimes } from './flags.ts';
+import { kindAsFunction } from './kind-as-function.ts';
 import { nestedStructs } from './nested-structs.ts';
 import { numberedFunctions } from './numbered-functions.ts';
 import type { RecordStep } from './record-fields.ts';
@@ -13,6 +14,7 @@ import { versionedPuts } from './versioned-puts.ts';
 /** Each step may rely on those before it. */
 const steps: readonly RecordStep[] = [
   nestedStructs,
+  kindAsFunction,
   flagsNamedLikeTimes,
   numberedFunctions,
   unnamedOutcomes,

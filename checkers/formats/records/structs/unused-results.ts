@@ -15,6 +15,8 @@ import {
   type Records,
 } from './record-fields.ts';
 
+const otherUpdates = ['append', 'add', 'increment', 'inc', 'incr', 'enqueue', 'push'];
+
 /** Removes the results and the versions of an update if they are zero values in all of its calls. */
 export const unusedResults: RecordStep = (records) => {
   const others = otherNames(records);
@@ -28,7 +30,7 @@ function withoutUnused(records: Records, name: string): Records {
   const hasResult = (record: Fields): boolean => !isUnset(record.get(name)) || record.get(name) === false;
   const withResults = new Set(records.filter(hasResult).map(functionOf));
   const isUnused = (f: string): boolean =>
-    !withResults.has(f) && (isPlainWrite(f) || isDelete(f) || isCas(f) || f === 'append');
+    !withResults.has(f) && (isPlainWrite(f) || isDelete(f) || isCas(f) || otherUpdates.includes(f));
   return records.map((record) =>
     isUnused(functionOf(record)) ? changed(record, { [name]: undefined }) : record,
   );
