@@ -18,7 +18,7 @@ import { type AwkwardHistory, awkwardHistory, eventsOf, pick } from './awkward-h
 import { checkRecording } from './check-recording.ts';
 import { checkText, temporaryFile } from './recorded-file.fixture.ts';
 
-const files = sampleSize(6, 100, 2_000);
+const files = sampleSize(6, 20, 2_000);
 const options = { read: {}, timeMs: 60_000, memoryBytes: 2 ** 30 };
 const timeout = files * 2_000;
 

@@ -12,15 +12,15 @@ export const unnamedResults: RecordStep = (records, { notes }) => {
   if (others.length === 0) return records;
   const [functionOf, valueOf] = [functionReader(records), readerOf(records, 'value')];
   const queries = records.filter((record) => queryFunctions.has(functionOf(record)));
-  if (!queries.map(valueOf).every(isUnset)) return records;
+  const result = resultNameOf(others) ?? '';
+  if (!queries.every((query) => isUnset(valueOf(query)) && isUnset(query.get(result)))) return records;
   const writes = records.filter((record) => isPlainWrite(functionOf(record)));
   const written = new Set(writes.map((record) => canonicalJson(valueOf(record) ?? null)));
   const holdsResults = (name: string): boolean => {
     const results = queries.map((record) => record.get(name) ?? null).filter((each) => !isUnset(each));
-    const found = results.filter((result) => written.has(canonicalJson(result)));
+    const found = results.filter((each) => written.has(canonicalJson(each)));
     return 2 * found.length > results.length;
   };
-  if (holdsResults(resultNameOf(others) ?? '')) return records;
   const name = others.find((each) => holdsResults(each) && writes.every((write) => isUnset(write.get(each))));
   if (name === undefined) return records;
   notes.push(`the field ${bare(name)} is read as the result of an operation`);
