@@ -34,6 +34,15 @@ it.each<[string, Partial<CampaignLimits>, Partial<Standing>, string | undefined]
   expect(why).toEqual(text && expect.stringContaining(text));
 });
 
+it('has time for the missing trials after an opening that took longer than three times its time', () => {
+  const clock = new CampaignClock({ ...gate, finishesOpening: true });
+  clock.finishesOpening(500_000);
+  expect(clock.whyLonger({ ...lacking, decided: 9, elapsedMs: 540_000 })).toContain(
+    'about 60 s, and at most 16 min',
+  );
+  expect(clock.whyLonger({ ...lacking, decided: 9, elapsedMs: 1_500_000 })).toBeUndefined();
+});
+
 it('stops the running trials soon after the time is up, unless the verdict needs them', () => {
   const stopsAt = (decidedAtSeconds: number): number | undefined => {
     const clock = new CampaignClock(gate);

@@ -3,7 +3,7 @@
 
 import { durationText } from '../../../checkers/time-text.ts';
 
-/** Without a budget, a gate's campaign may take this many times its time. */
+/** Without a budget, a gate's campaign may take this many times its time, or that of its opening. */
 const maxFactor = 3;
 /** Most trials that are running when the time is up end within this. */
 const graceMs = 5_000;
@@ -34,6 +34,8 @@ export class CampaignClock {
   readonly limitMs: number;
   readonly #limits: CampaignLimits;
   #stopAtMs: number | undefined;
+  /** How long the opening has been allowed to take. */
+  #openingMs = 0;
 
   constructor(limits: CampaignLimits) {
     this.#limits = limits;
@@ -43,14 +45,16 @@ export class CampaignClock {
   /** Whether a trial of the opening that starts now may outlast the time limit. A budget still ends the opening. */
   finishesOpening(elapsedMs: number): boolean {
     const { finishesOpening, timeLimitMs, budgetMs } = this.#limits;
-    return finishesOpening && Math.max(elapsedMs, timeLimitMs) < budgetMs;
+    const goesOn = finishesOpening && Math.max(elapsedMs, timeLimitMs) < budgetMs;
+    if (goesOn) this.#openingMs = elapsedMs;
+    return goesOn;
   }
 
   /** When the time is up: why another trial starts nevertheless. Undefined if none does. */
   whyLonger({ elapsedMs, isUnknown, required, decided }: Standing): string | undefined {
     const { timeLimitMs, budgetMs, measuringMs, isInGate } = this.#limits;
     const lacksTrials = decided < required;
-    const gateMs = Number.isFinite(budgetMs) ? budgetMs : maxFactor * timeLimitMs;
+    const gateMs = Number.isFinite(budgetMs) ? budgetMs : maxFactor * Math.max(timeLimitMs, this.#openingMs);
     const extendedMs = Math.max(measuringMs + timeLimitMs, isInGate && lacksTrials ? gateMs : 0);
     const leftMs = Math.min(budgetMs, extendedMs) - elapsedMs;
     if (!isUnknown || leftMs <= 0) return undefined;
