@@ -170,7 +170,9 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
       );
     };
     const faults = ['--nemesis', 'pause,kill,power', '--nemesis-interval', '300ms', '--seed', '1'];
-    const first = await start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
+    // A restart after a power loss can take the whole of a shorter test.
+    const longer = flags.with(flags.indexOf('--time-limit') + 1, '6s');
+    const first = await start('test', 'register', '--system', 'sound.mjs', ...longer, ...faults);
     expect(first.stdout).toMatch(/pause applied [1-9]/);
     expect((await start('replay', 'faultline-runs/latest')).stdout).toContain('The replay is identical');
     const sendsItsNumber = store('').replace(

@@ -65,7 +65,7 @@ it('all reports have a row for each test, and the files begin with the failed on
     '2,3,1,4',
     '1,2,3',
   ]);
-  expect(gateSummary(verdict)).toContain('| ❌ register, seed 2 | sim: partition, kill | invalid | 2s |');
+  expect(gateSummary(verdict)).toContain('| ❌ register, seed 2 | sim: partition, kill | invalid | 2 s |');
 });
 
 it('the page has the time of all runs and the repetitions', () => {
