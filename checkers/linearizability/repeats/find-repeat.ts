@@ -40,7 +40,11 @@ export function findRepeat<State>(
     return checked.decision.validity;
   };
   const explains = (candidate: Operation): boolean => {
-    const excerpt = excerptAround(invalid, violation, candidate);
+    const excerpt = (invalid.model.move === undefined ? proofWithRepeat : excerptAround)(
+      invalid,
+      violation,
+      candidate,
+    );
     if (excerpt !== undefined && validityOf(excerpt) === 'invalid') return false;
     return validityOf(withRepeat(invalid, candidate)) === 'valid';
   };
@@ -59,6 +63,21 @@ export function findRepeat<State>(
   }
 }
 
+/** A repeat that leaves the proof standing cannot help, and the proof has only a few operations. */
+function proofWithRepeat<State>(
+  { model }: Subhistory<State>,
+  { operations }: Violation,
+  candidate: Operation,
+): Subhistory<unknown> | undefined {
+  const anyState = fromAnyState(model);
+  if (anyState === undefined) return undefined;
+  const { result: _, ...open } = candidate;
+  const inProof = operations.find(({ id }) => id === candidate.id);
+  const added = inProof ?? { ...open, completedAt: Infinity };
+  const all = [...new Set([...operations, added])].toSorted((a, b) => a.invokedAt - b.invokedAt);
+  return withRepeat(subhistoryOf(anyState, all), added);
+}
+
 /** The part of a register's history from the repeat to the violation, from any state. It refutes most candidates cheaply. */
 function excerptAround<State>(
   subhistory: Subhistory<State>,
@@ -66,7 +85,6 @@ function excerptAround<State>(
   candidate: Operation,
 ): Subhistory<unknown> | undefined {
   const { model } = subhistory;
-  if (model.move === undefined) return undefined;
   const start = minOf([candidate, ...violation.operations].map(({ invokedAt }) => invokedAt));
   const end = maxOf([candidate, ...violation.operations].map(({ completedAt }) => completedAt));
   if (end === Infinity) return undefined;
