@@ -9,7 +9,7 @@ import type { PlanSummary } from '../facts/plan-summary.ts';
 import { withOwnCalls } from './checks/own-calls.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
-import { callName, callValue } from './faults/call-targets.ts';
+import { callValue } from './faults/call-targets.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { toCommand } from './flags/config-command.ts';
@@ -76,7 +76,8 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     );
   const cluster = { flag: `--faults ${given.faults}`, faults: plan.faults, nodes };
   const calls = recording.calls.map((call) => {
-    const f = callName(cluster, call.f);
+    // A recording may have calls that no fault's band lists, such as the marks of phases, so the nemesis checks the names.
+    const f = call.f.toLowerCase();
     return { ...call, f, ...defined({ value: callValue(cluster, f, call.value) }) };
   });
   const aimed = { ...recording, calls };

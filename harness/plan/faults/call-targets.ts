@@ -1,7 +1,6 @@
 // Reads the name and the target of a call in `--fault-calls` or `--faults` before the test, so that a wrong one costs no run.
 
 import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
-import { awaitLeaderCall } from '../../../checkers/faults/liveness.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
 import { knownSpelling, withKnownFields } from '../../core/known-spelling.ts';
@@ -36,7 +35,7 @@ const valueFields = ['targets', 'target', 'role', 'program', 'force', 'byMs', 'r
 export function callName({ flag, faults }: Cluster, typed: string): string {
   const f = typed.toLowerCase();
   const known = faultBands(faults).flatMap(({ from, to }) => [...from, ...to]);
-  if ([awaitWriteCall, awaitLeaderCall].includes(f) || known.includes(callBegunBy(f) ?? f)) return f;
+  if (f === awaitWriteCall || known.includes(callBegunBy(f) ?? f)) return f;
   const allowed = allowedInstead(f, known, known.join(', ') || 'none');
   throw new UsageError(`${flag}: no fault of this test has the call "${typed}"; ${allowed}`);
 }

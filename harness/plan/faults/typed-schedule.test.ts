@@ -33,9 +33,13 @@ it.each([
   ['"lengthMs"', '"lenghtMs"', "the file: unknown field 'lenghtMs'; did you mean 'lengthMs'?"],
   ['"seed": 1,', '', 'seed: is missing'],
   ['"seed": 1,', '"seed": 1, "SEED": 2,', "unknown field 'SEED'"],
-  ['"start"', '"restart"', 'no fault of this test has the call "restart"; '],
 ])('%s as %s is refused in plain words', async (before, after, message) => {
   await expect(planned(schedule.replace(before, after))).rejects.toThrow(message);
+});
+
+it('a schedule may mark a phase, as those of `why` do', async () => {
+  const text = schedule.replace('"f": "start"', '"f": "phase", "value": "main"');
+  expect((await planned(text)).recording?.calls.map(({ f }) => f)).toEqual(['kill', 'phase']);
 });
 
 it.each(['utf16le', 'latin1'] as const)('a schedule in %s is refused for its encoding', async (encoding) => {
