@@ -24,6 +24,8 @@ export default {
   write: (node, key, value, signal) => post(node, 'kv/put', { key: btoa(key), value: btoa(value) }, signal),
 
   async status(node, signal) {
+    // etcd reports the term of its last applied entry. Only after a linearizable read is that a new leader's own term.
+    await post(node, 'kv/range', { key: btoa('status') }, signal);
     const status = await post(node, 'maintenance/status', {}, signal);
     return {
       term: status.raftTerm,
