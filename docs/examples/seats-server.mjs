@@ -1,6 +1,6 @@
 // seats-server.mjs
 import { createServer } from 'node:http';
-import { json } from 'node:stream/consumers';
+import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 
 const [address, atomic] = process.argv.slice(2);
@@ -15,6 +15,6 @@ async function book(show, seats) {
 
 const [host, port] = address.split(':');
 createServer(async (request, response) => {
-  const { f, key, value } = await json(request);
+  const { f, key, value } = JSON.parse(await text(request));
   response.end(JSON.stringify(f === 'book' ? await book(key, value) : (sold.get(key) ?? 0)));
 }).listen(Number(port), host);
