@@ -26,6 +26,8 @@ export interface LoadedHistory {
   readonly areClientsUnknown?: boolean;
   /** @internal The file calls no operation ok, so those that have an end and no error count as that. */
   readonly areSuccessesAssumed?: true;
+  /** @internal The file numbers its functions, and this says which names they got, as in `Op 0 is get, 1 is put`. */
+  readonly guessedFunctions?: string;
   /** The line on which an event begins, by its index. */
   readonly lineOf?: (event: number) => number;
   /** @internal The calls show that null stands for an absent key. */

@@ -93,6 +93,11 @@ async function inferModelAndCheck(
 ): Promise<TestRun> {
   const loaded = { ...recorded, history: nameTransactions(recorded.history) };
   const { consistency, allow } = options;
+  // The calls of a queue have the same fields as gets and puts, so only the user can say which object this is.
+  if (loaded.guessedFunctions !== undefined)
+    throw new UsageError(
+      `--model is required, because ${inputName(path)} numbers its functions; if ${loaded.guessedFunctions}, choose one; ${checkersOf(loaded)}`,
+    );
   const checkAs = (checker: ObjectCheckerName, note: string): Promise<TestRun> => {
     const { allow: _, ...others } = options;
     const spec = allowing({ checker }, allow) as ObjectChecker;

@@ -62,8 +62,6 @@ const operations = (all: Timed[], op: (call: Call) => unknown) =>
 
 const recorders: Record<string, (all: Timed[]) => string> = {
   "Porcupine's operations": (all) => operations(all, ({ op }) => op),
-  'numbered functions': (all) => operations(all, ({ op }) => (op === 'get' ? 0 : 1)),
-  'a boolean function': (all) => operations(all, ({ op }) => op === 'get'),
   "Porcupine's events": (all) =>
     JSON.stringify(
       all.flatMap((call) => [
@@ -280,9 +278,27 @@ describe('numbered functions', () => {
       })),
     );
 
-  it("are those of Porcupine's key-value model", async () => {
-    expect(await checkText(history([1, 'a', ''], [2, 'b', ''], [0, '', 'ab']))).toMatch(/^VALID/);
-    expect(await checkText(history([1, 'a', ''], [2, 'b', ''], [0, '', 'a']))).toMatch(/^INVALID/);
+  it.each<(call: Call) => unknown>([({ op }) => (op === 'get' ? 0 : 1), ({ op }) => op === 'get'])(
+    'are the gets and puts of a register (%#)',
+    async (code) => {
+      const check = (last: string) => checkText(operations(calls(last), code), '--model register');
+      expect(await check('c')).toMatch(/^VALID/);
+      expect(await check('b')).toMatch(/^INVALID/);
+      expect(await check('')).toMatch(/^INVALID/);
+    },
+  );
+
+  it('need a model, because a correct queue looks like a register with a stale read', async () => {
+    expect(await checkText(history([1, 'a', ''], [1, 'b', ''], [0, '', 'a'], [0, '', 'b']))).toMatch(
+      /^refused: --model is required.*if Op 0 is get, 1 is put, choose one; allowed: register/,
+    );
+  });
+
+  it("are numbered as in Porcupine's key-value model", async () => {
+    const check = (result: string) =>
+      checkText(history([1, 'a', ''], [2, 'b', ''], [0, '', result]), '--model kv-append');
+    expect(await check('ab')).toMatch(/^VALID/);
+    expect(await check('a')).toMatch(/^INVALID/);
   });
 
   it('are refused if they may be anything', async () => {
@@ -319,7 +335,7 @@ describe('puts that expect a version', () => {
     ['a stale read', [0, '', 0, 'a', 1], /^INVALID/],
     ['a lost key', [0, '', 0, '', 0, 'ErrNoKey'], /^INVALID/],
   ])('with %s', async (_, last, verdict) => {
-    expect(await checkText(history(...start, last))).toMatch(verdict);
+    expect(await checkText(history(...start, last), '--model kv')).toMatch(verdict);
   });
 });
 

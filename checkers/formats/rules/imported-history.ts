@@ -48,6 +48,8 @@ export class ImportedHistory {
   #keyed: boolean | undefined;
   /** Set by a reader that assigns processes to calls that have none. */
   areClientsUnknown = false;
+  /** See `LoadedHistory.guessedFunctions`. */
+  guessedFunctions: string | undefined;
   /** See `LoadedHistory.areSuccessesAssumed`. */
   areSuccessesAssumed = false;
   /** Set by a reader whose times only number the events. */
@@ -250,6 +252,7 @@ export class ImportedHistory {
       ...(this.lines === undefined ? {} : { hasWholeOperations: true }),
       ...(this.areClientsUnknown || this.renumbering.names.has('') ? { areClientsUnknown: true } : {}),
       ...(this.areSuccessesAssumed ? { areSuccessesAssumed: true } : {}),
+      ...(this.guessedFunctions === undefined ? {} : { guessedFunctions: this.guessedFunctions }),
       lineOf: (event) => this.#placeOf(event).line,
       ...(this.#truncated === undefined ? {} : { truncated: this.#truncated }),
       ...(ambiguity === undefined ? {} : { ambiguity }),

@@ -23,7 +23,7 @@ type Code = number | boolean;
 /** The numbers in Porcupine's own key-value model, and in the MIT labs. Only they tell an append from a put. */
 const porcupineFunctions = ['get', 'put', 'append'];
 
-export const numberedFunctions: RecordStep = (records, { notes }) => {
+export const numberedFunctions: RecordStep = (records, context) => {
   const name = nameOfRole(namesOf(records), 'f');
   if (name === undefined || records.some((record) => typeof record.get(name) === 'string')) return records;
   const zero = records.some((record) => typeof record.get(name) === 'boolean') ? false : 0;
@@ -37,8 +37,9 @@ export const numberedFunctions: RecordStep = (records, { notes }) => {
     throw new FormatError(
       `${bare(name)} does not name the functions, and the other fields do not show that they are gets and puts; record their names, use --model FILE, ${mapAdvice}`,
     );
-  const meanings = Array.from(functions, ([code, f]) => `${code} as ${f}`).toSorted();
-  notes.push(`going by the other fields, ${bare(name)} is read with ${meanings.join(', ')}`);
+  const meanings = Array.from(functions, ([code, f]) => `${code} is ${f}`).toSorted();
+  context.guessedFunctions = `${bare(name)} ${meanings.join(', ')}`;
+  context.notes.push(`going by the other fields, ${context.guessedFunctions}`);
   return records.map((record) =>
     changed(record, { [name]: undefined, f: functions.get(codeOf(record) as Code) }),
   );
@@ -57,7 +58,7 @@ function functionsOf(byCode: ReadonlyMap<Code, Records>, records: Records): Map<
     return has(result) ? 'get' : 'delete';
   };
   const functions = new Map(Array.from(byCode, ([code, calls]) => [code, shapeOf(calls)]));
-  // A second argument, such as that of a cas, is in the calls of only one function.
+  // A second argument, as in a cas, is set in the calls of only one function.
   const isArgument = (name: string): boolean =>
     /val|arg/i.test(name) &&
     [...byCode.values()].filter((calls) => calls.some((call) => !isUnset(call.get(name)))).length === 1;

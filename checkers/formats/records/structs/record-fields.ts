@@ -8,7 +8,7 @@ import { columnsOf, type Role } from '../../table/table-columns.ts';
 export type Records = readonly Fields[];
 
 /** Receives what a step has assumed, and answers its questions. */
-export type StepContext = Pick<ImportedHistory, 'notes' | 'reading'>;
+export type StepContext = Pick<ImportedHistory, 'notes' | 'reading' | 'guessedFunctions'>;
 
 /** Returns its input if there is nothing to change. Throws a FormatError. */
 export type RecordStep = (records: Records, context: StepContext) => Records;
