@@ -87,6 +87,15 @@ it.each<[string, string, RegExp]>([
     /^UNKNOWN.*invalid with --assume false-is-answer/,
   ],
   [
+    'a cas that matched has the status mismatch',
+    records(
+      put(1, { status: 'ok' }),
+      { op: 'cas', key: 'x', value: [1, 2], status: 'mismatch' },
+      get(1, { status: 'ok' }),
+    ),
+    /^INVALID/,
+  ],
+  [
     'no cas says whether it was refused',
     records(put('a'), { op: 'cas', key: 'x', expected: 'b', value: 'c' }, get('a')),
     /^UNKNOWN/,

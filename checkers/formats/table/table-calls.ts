@@ -127,7 +127,8 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
     const status = hasResults && /^\d/.test(outcome) ? undefined : statusOutcome(outcome);
     const type = outcomes.get(outcome) ?? status;
     const error =
-      (saysNoError(known('error')) ? '' : known('error')) || ((status ?? 'ok') === 'ok' ? '' : outcome);
+      (saysNoError(known('error')) ? '' : known('error')) ||
+      ((status ?? 'ok') === 'ok' ? '' : errorOfStatus(outcome));
     if (type === undefined && outcome !== '') {
       const allowed = hasResults
         ? 'add a type column with ok, fail or info, so that this one can hold results'
@@ -178,6 +179,11 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       isIndeterminate: outcome === '' || vagueFailures.includes(outcome),
     };
   });
+}
+
+/** Only under this code does a model check that a cas was rightly refused. */
+function errorOfStatus(status: string): string {
+  return status.endsWith('mismatch') ? 'cas-mismatch' : status;
 }
 
 /** For a call without an outcome. Only a read's error for an absent key is known to be definite. */
