@@ -65,9 +65,9 @@ export function readInputs() {
     if (status === undefined) continue;
     const { size, ctimeMs } = status;
     const cached = known.get(file);
-    const isUntouched = isSameFile(cached, status);
-    inputs.set(file, isUntouched ? cached : { size, ctimeMs, hash: hashOf(file) });
-    hasHashed ||= !isUntouched;
+    const mayUnwrapHistory = isSameFile(cached, status);
+    inputs.set(file, mayUnwrapHistory ? cached : { size, ctimeMs, hash: hashOf(file) });
+    hasHashed ||= !mayUnwrapHistory;
   }
   if (hasHashed) saveHashes([...inputs].filter(([, { ctimeMs }]) => ctimeMs < settledAt));
   return inputs;

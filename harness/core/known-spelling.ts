@@ -7,7 +7,7 @@ export function knownSpelling(word: string, names: readonly string[]): string {
 }
 
 /** Spells an object's fields as in `names`. A field that is there twice keeps both spellings, so that neither is dropped. */
-export function withKnownFields<Value>(value: Value, names: readonly string[]): Value {
+export function withSpelledFields<Value>(value: Value, names: readonly string[]): Value {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const given = Object.keys(value);
   const entries = Object.entries(value).map(([field, member]) => {

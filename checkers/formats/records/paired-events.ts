@@ -79,7 +79,7 @@ export class PairedEvents implements RecordForm {
 
   end(history: ImportedHistory): void {
     const time = this.#orderingTime(history);
-    history.hasOnlyOrder = time === undefined;
+    history.hasOnlyLineOrder = time === undefined;
     const records = new CallRecords();
     for (const call of this.#events.filter(({ fields }) => isCall(fields.get(this.#phase))))
       records.add(this.#wholeCall(call, time), call.place);

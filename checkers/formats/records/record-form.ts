@@ -27,9 +27,9 @@ export function formOf(fields: Fields): RecordForm | undefined {
   const isUnnamed = (fields.get('f') ?? null) === null;
   if (type !== null && isTransaction(fields.get('value')) && (isUnnamed || !isInvocation))
     return new TransactionRecords(isInvocation);
-  // One of Jepsen's events may lack its function by mistake.
-  const isJepsens = isInvocation && [...fields.keys()].every(isOpField);
-  const phase = isJepsens || (isInvocation && !isUnnamed) ? undefined : phaseNameOf(fields);
+  // An event that only lacks its function gets the message about that.
+  const isJepsenEvent = isInvocation && (!isUnnamed || [...fields.keys()].every(isOpField));
+  const phase = isJepsenEvent ? undefined : phaseNameOf(fields);
   if (phase !== undefined) return new PairedEvents(fields, phase);
   if (type === null) throw notAnEventError([...fields.keys()]);
   return undefined;

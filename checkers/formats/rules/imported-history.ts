@@ -53,7 +53,7 @@ export class ImportedHistory {
   /** See `LoadedHistory.areSuccessesAssumed`. */
   areSuccessesAssumed = false;
   /** Set by a reader whose times only number the events. */
-  hasOnlyOrder = false;
+  hasOnlyLineOrder = false;
   /** See `ReadOptions.keepsFields`. */
   keepsFields = false;
   /** The index of the last op in the file minus its position in the history. */
@@ -84,7 +84,7 @@ export class ImportedHistory {
   }
 
   /** Whether the next record is the first, and no function of `--map` is to get it as it is. */
-  get isUntouched(): boolean {
+  get mayUnwrapHistory(): boolean {
     const hasRecords = this.builder.length > 0 || this.#held.length > 0 || this.#form !== undefined;
     return !hasRecords && this.mapping === undefined;
   }
@@ -232,7 +232,7 @@ export class ImportedHistory {
     }
     const notes = [...this.notes, ...this.#notes()];
     let history = this.builder.build();
-    if (this.hasOnlyOrder) history = history.withColumns({ time: new Float64Array(history.length) });
+    if (this.hasOnlyLineOrder) history = history.withColumns({ time: new Float64Array(history.length) });
     this.#refuseUninvoked(history);
     const keyedBy = this.#keyed === undefined && this.style !== 'own' ? firstKeyedRead(history) : undefined;
     if (keyedBy !== undefined) {

@@ -25,7 +25,7 @@ const oldValueShapes: readonly ViolationShape[] = [
 
 const title = 'call applied twice';
 
-/** `subhistories` are those of the whole history, with every result that the model checks. */
+/** `subhistories` cover the whole history, with every result that the model checks. */
 export function nameRepeats<State>(
   history: History,
   subhistories: readonly Subhistory<State>[],

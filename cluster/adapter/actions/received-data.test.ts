@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, Socket } from 'node:net';
 import { expect, it } from 'vitest';
 import { ReceivedData } from './received-data.ts';
 
-const isUntouched = (): boolean => !Object.hasOwn(Socket.prototype, 'push');
+const mayUnwrapHistory = (): boolean => !Object.hasOwn(Socket.prototype, 'push');
 
 it('sees a reply on a connection that was opened before it, and leaves sockets as it found them', async () => {
   await using server = createServer((peer) => peer.pipe(peer)).listen(0, '127.0.0.1');
@@ -20,7 +20,7 @@ it('sees a reply on a connection that was opened before it, and leaves sockets a
   socket.end();
   expect(first).toBe(same);
   expect(first).not.toBe(other);
-  expect(isUntouched()).toBe(true);
+  expect(mayUnwrapHistory()).toBe(true);
 });
 
 it('stops when its call times out, without disturbing the next one', () => {
@@ -29,7 +29,7 @@ it('stops when its call times out, without disturbing the next one', () => {
   const next = new ReceivedData(new AbortController().signal);
   timeout.abort();
   hanging[Symbol.dispose]();
-  expect(isUntouched()).toBe(false);
+  expect(mayUnwrapHistory()).toBe(false);
   next[Symbol.dispose]();
-  expect(isUntouched()).toBe(true);
+  expect(mayUnwrapHistory()).toBe(true);
 });

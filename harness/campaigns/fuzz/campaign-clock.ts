@@ -3,7 +3,7 @@
 
 import { durationText } from '../../../checkers/time-text.ts';
 
-/** Without a budget, a gate's campaign may take this many times its time, or that of its opening. */
+/** Without a budget, a gate's campaign may take this many times its time limit, or its opening if that took longer. */
 const maxFactor = 3;
 /** Most trials that are running when the time is up end within this. */
 const graceMs = 5_000;

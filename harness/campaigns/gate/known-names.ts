@@ -5,7 +5,7 @@ import { mutants } from '../../../cluster/built-in/mutants/catalogue.ts';
 import { topologyNames } from '../../../cluster/systems/maelstrom/topologies.ts';
 import { systems } from '../../../cluster/systems/registry.ts';
 import { allWorkloads } from '../../../workloads/registry.ts';
-import { knownSpelling, withKnownFields } from '../../core/known-spelling.ts';
+import { knownSpelling, withSpelledFields } from '../../core/known-spelling.ts';
 import { withLowerCaseFault } from '../../nemesis/fault-targets.ts';
 import { allowableKinds } from '../../plan/checks/allow-findings.ts';
 
@@ -56,7 +56,7 @@ export function withKnownNames<Given>(
   shape: object,
   spellings: Readonly<Record<string, Spelling>>,
 ): Given {
-  const spelled = withKnownFields(given, Object.keys(shape));
+  const spelled = withSpelledFields(given, Object.keys(shape));
   if (typeof spelled !== 'object' || spelled === null || Array.isArray(spelled)) return given;
   const entries = Object.entries(spelled).map(([field, value]) => {
     const spelling = Object.hasOwn(spellings, field) ? spellings[field] : undefined;

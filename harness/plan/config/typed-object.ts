@@ -1,7 +1,7 @@
 // The schema of an object that people type. Pure.
 
 import * as v from 'valibot';
-import { withKnownFields } from '../../core/known-spelling.ts';
+import { withSpelledFields } from '../../core/known-spelling.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 
 /** Its fields may be in capitals. An unknown one is reported first, since it is often the missing one with a typo. */
@@ -14,7 +14,7 @@ export function typedObject<Entries extends v.ObjectEntries>(entries: Entries) {
       (input) => typeof input === 'object' && input !== null && !Array.isArray(input),
       `must be an object with the fields ${names.join(', ')}`,
     ),
-    v.transform((input) => withKnownFields(input, names)),
+    v.transform((input) => withSpelledFields(input, names)),
     v.rawCheck(({ dataset, addIssue }) => {
       const name = dataset.typed ? unknownField(dataset.value) : undefined;
       if (name !== undefined)

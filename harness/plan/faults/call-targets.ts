@@ -3,7 +3,7 @@
 import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
-import { knownSpelling, withKnownFields } from '../../core/known-spelling.ts';
+import { knownSpelling, withSpelledFields } from '../../core/known-spelling.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import type { FaultTraits } from '../../facts/fault-traits.ts';
 import { awaitWriteCall } from '../../nemesis/await-write.ts';
@@ -50,7 +50,7 @@ export function callValue(
   if (fault === undefined || typed === undefined) return typed;
   const kind = faultTraits(fault).targets;
   if (kind === 'versions') return typed;
-  const value = withKnownFields(typed, [...valueFields, ...nodes]);
+  const value = withSpelledFields(typed, [...valueFields, ...nodes]);
   const place = { flag, f, kind, nodes };
   if (!isJsonObject(value) || value['targets'] === undefined) return targetsValue(value, place);
   const whole = { ...value, targets: targetsValue(value['targets'], place) };
