@@ -126,9 +126,7 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
           .replace(/^(\d{3})[.,]0+$/, '$1');
     const status = hasResults && /^\d/.test(outcome) ? undefined : statusOutcome(outcome);
     const type = outcomes.get(outcome) ?? status;
-    const error =
-      (saysNoError(known('error')) ? '' : known('error')) ||
-      ((status ?? 'ok') === 'ok' ? '' : errorOfStatus(outcome));
+    const error = errorOf(known('error'), (status ?? 'ok') === 'ok' ? '' : outcome);
     if (type === undefined && outcome !== '') {
       const allowed = hasResults
         ? 'add a type column with ok, fail or info, so that this one can hold results'
@@ -181,8 +179,10 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
   });
 }
 
-/** Only under this code does a model check that a cas was rightly refused. */
-function errorOfStatus(status: string): string {
+/** The text in the error column, or else the status of a call that did not succeed. */
+function errorOf(text: string, status: string): string {
+  if (text !== '' && !saysNoError(text)) return text;
+  // Only under this code does a model check that a cas was rightly refused.
   return status.endsWith('mismatch') ? 'cas-mismatch' : status;
 }
 
