@@ -1,12 +1,14 @@
 // Optional extras that the checker can use in addition to a model's steps. A model without a type is checked by the general
 // search and gets generic explanations.
 
+import type { ViolationShape } from './counterexample.ts';
 import type { History } from './history/history.ts';
 import type { Operation } from './history/operation.ts';
 import type { Json } from './json.ts';
 import type { Algorithm } from './linearizability/algorithm.ts';
 import type { Explanation, ExplanationInput } from './linearizability/explain/explanation.ts';
 import type { Partition } from './linearizability/partition.ts';
+import type { Contradiction } from './linearizability/shrink/direct-contradiction.ts';
 import type { Subhistory } from './linearizability/subhistory.ts';
 import type { Done, Model } from './model.ts';
 
@@ -31,8 +33,23 @@ export interface ObjectType {
   readonly simplify?: (operations: readonly Operation[], poll: () => void) => Subhistory<unknown>;
   /** Explains a counterexample in terms of this object; undefined if it matches no known violation pattern. */
   readonly explain?: <State>(input: ExplanationInput<State>) => Explanation | undefined;
+  /**
+   * The kinds that `explain` can give to a violation that involves a read. Absent: any.
+   * @internal
+   */
+  readonly readShapes?: readonly ViolationShape[];
   /** Sets of operation ids. Removing any one of these sets keeps a linearizable history linearizable. */
   readonly removable?: (operations: readonly Operation[]) => ReadonlySet<number>[];
+  /**
+   * A few of the operations that prove without a search that `culprit`, their last completion, leaves no legal order.
+   * @internal
+   */
+  readonly contradiction?: (known: readonly Operation[], culprit: Operation) => Contradiction | undefined;
+  /**
+   * Whether values wait in the object until a call takes them out.
+   * @internal
+   */
+  readonly hasBacklog?: boolean;
   /** Whether the values in results are pairs of a version and a value. */
   readonly hasVersions?: boolean;
   /**

@@ -21,7 +21,6 @@ import {
   publishSystem,
   type PublicConfig as TestConfig,
 } from './plan/user-objects/adopt.ts';
-import { runConfig } from './run-config.ts';
 import { hasReport } from './run-directory/result-location.ts';
 
 export { parseHistory } from '../checkers/formats/read-history-file.ts';
@@ -105,6 +104,8 @@ export async function run(
   refuseUnknownSettings(config);
   refuseUnknownOptions(options);
   using _ = guardExit('run()');
+  // Loaded lazily, because a file with a model imports this module too.
+  const { runConfig } = await import('./run-config.ts');
   const finished = await runConfig(adoptConfig(config), options);
   Object.defineProperty(finished.run, fullVerdict, {
     value: () => verdictText(finished.run, finished.folder, false, hasReport(finished.folder)),

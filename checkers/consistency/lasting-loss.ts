@@ -17,8 +17,13 @@ export function hasLastingLoss(history: History, violations: readonly Counterexa
   return losses.some((loss) => isGoneAfterWrite(history, loss));
 }
 
-/** The other write may go to any key. A fault between it and the read voids it, because the leader may be new again. */
-export function isGoneAfterWrite(history: History, loss: Counterexample): boolean {
+type Loss = Pick<Counterexample, 'shape' | 'operations' | 'culprit'>;
+
+/**
+ * The other write may go to any key. A fault between it and the read voids it, because the leader may be new again. Only reads that
+ * began before `end` count.
+ */
+export function isGoneAfterWrite(history: History, loss: Loss, end = history.length): boolean {
   const miss = loss.operations.find(({ id }) => id === loss.culprit);
   if (miss === undefined) return false;
   if (isWrite(miss)) return true;
@@ -33,7 +38,7 @@ export function isGoneAfterWrite(history: History, loss: Counterexample): boolea
       status !== 'skipped' && (evidence.targets ?? evidence.nodes ?? evidence.links) !== undefined,
   );
   let lastWrite = -1;
-  for (let index = storedAt + 1; index < history.length; index++) {
+  for (let index = storedAt + 1; index < end; index++) {
     if (history.isNemesis(index)) continue;
     const isInvocation = history.type(index) === 'invoke';
     const id = isInvocation ? index : history.partner(index);
@@ -63,7 +68,7 @@ export function isWrite({ call, result }: Operation): boolean {
 }
 
 /** An element is only called lost if no later read has it. A register must still hold the old value. */
-function repeatsMiss(later: Operation, miss: Operation, { shape }: Counterexample): boolean {
+function repeatsMiss(later: Operation, miss: Operation, { shape }: Loss): boolean {
   const { call, result } = later;
   if (shape !== 'lost-write')
     return isRead(call) || (call.f === miss.call.f && sameValue(call.value, miss.call.value));

@@ -41,17 +41,14 @@ export function completeModel<State>(custom: CustomModel<State>, defaultName = '
     isKeyedByDefault: custom.keyed === undefined,
     init: () => merge('initialStates' in custom ? initialStatesOf(custom) : [custom.init()]),
     step(state, call, result) {
-      // Loops, because `flatMap` takes longer than the step of most models.
-      const steps: Step<unknown>[] = [];
-      for (const each of statesOf(state))
-        for (const step of checkedSteps(model, keyOf, each, call, result)) steps.push(step);
-      const next: unknown[] = [];
-      for (const step of steps) if (step.ok) next.push(step.state);
-      if (next.length > 0) return legal(merge(next));
-      return illegal(() => {
-        const reasons = new Set(steps.flatMap((step) => (step.ok ? [] : reasonOf(step.why))));
-        return [...reasons].slice(0, 3).join(', or ') || `the model does not allow this ${call.f}`;
-      });
+      const steps =
+        state instanceof Alternatives
+          ? statesOf(state).flatMap((each) => checkedStep(model, keyOf, each, call, result))
+          : checkedStep(model, keyOf, state, call, result);
+      // Most models are deterministic, and an array takes longer than their steps.
+      if (isStep(steps)) return steps.ok ? steps : illegal(() => whyIllegal([steps], call));
+      const next = steps.filter((step) => step.ok).map((step) => step.state);
+      return next.length > 0 ? legal(merge(next)) : illegal(() => whyIllegal(steps, call));
     },
     key: (state) =>
       state instanceof Alternatives ? `\0${[...state.states.keys()].sort().join()}` : keyOf(state),
@@ -126,13 +123,13 @@ function isMutable(state: unknown): state is object {
   return typeof state === 'object' && state !== null;
 }
 
-function checkedSteps(
+function checkedStep(
   model: Model<unknown>,
   keyOf: KeyOf,
   state: unknown,
   call: Call,
   result: Result | undefined,
-): readonly Step<unknown>[] {
+): Step<unknown> | readonly Step<unknown>[] {
   const keyBefore = isMutable(state) ? keyOf(state) : undefined;
   let returned: unknown;
   try {
@@ -145,15 +142,19 @@ function checkedSteps(
     throw new ModelError(
       `step changed its state for ${call.f}; return a changed copy, because the search returns to earlier states`,
     );
-  const steps: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
-  if (steps.every(isStep)) return steps;
+  if (isStep(returned) || (Array.isArray(returned) && returned.every(isStep))) return returned;
   throw new ModelError(
     `step returned no step for ${call.f}; return legal(state), illegal(() => reason), or an array of these`,
   );
 }
 
 function isStep(step: unknown): step is Step<unknown> {
-  return typeof Object(step).ok === 'boolean';
+  return typeof (step as Partial<Step<unknown>> | undefined)?.ok === 'boolean';
+}
+
+function whyIllegal(steps: readonly Step<unknown>[], { f }: Call): string {
+  const reasons = new Set(steps.flatMap((step) => (step.ok ? [] : reasonOf(step.why))));
+  return [...reasons].slice(0, 3).join(', or ') || `the model does not allow this ${f}`;
 }
 
 /** Models in JavaScript may give a string, or no reason. */

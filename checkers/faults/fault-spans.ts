@@ -180,7 +180,13 @@ export interface Phase {
  * The phases of a run, which nemesis ops with f `phase` and the phase's name as value mark. A phase begins at the first op with its
  * name. Ops before the first phase belong to the set-up.
  */
-export function phases(history: History): Phase[] {
+export function phases(history: History): readonly Phase[] {
+  return knownPhases.getOrInsertComputed(history, findPhases);
+}
+
+const knownPhases = new WeakMap<History, readonly Phase[]>();
+
+function findPhases(history: History): Phase[] {
   const marks: { name: PhaseName; index: number }[] = [];
   for (const index of nemesisEvents(history)) {
     if (history.f(index) !== 'phase') continue;

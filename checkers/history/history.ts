@@ -288,7 +288,7 @@ export class History implements Iterable<Op> {
     const node = this.node(index);
     if (node !== undefined) operation.node = node;
     if (result !== undefined) operation.result = result;
-    if (this.#rare.showsFields === true) {
+    if (this.#rare.showsFields === true && this.#rare.ext.size > 0) {
       const { [addedField]: _added, ...ofCall } = this.#rare.ext.get(index) ?? {};
       operation.call = { ...ofCall, ...operation.call };
       const {

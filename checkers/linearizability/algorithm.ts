@@ -62,5 +62,10 @@ export interface Undecided {
   /** `limit`: the configuration limit was reached, not the budget. */
   readonly cause: GaveUp | 'limit';
   readonly bytes: number;
+  /**
+   * The position of the first completion that no order has got past.
+   * @internal
+   */
+  readonly reached?: number | undefined;
   readonly configurations: number;
 }

@@ -5,7 +5,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Budget } from '../checker.ts';
 import { type ModelGuard, stuckModelText } from '../custom-model/model-guard.ts';
-import type { Limits } from './algorithm.ts';
+import type { Decision, Limits } from './algorithm.ts';
 import { checkSubhistory, type SubhistoryResult } from './check-subhistory.ts';
 import { generalSearch } from './search/general-search.ts';
 import type { Subhistory } from './subhistory.ts';
@@ -33,6 +33,8 @@ export interface PendingKey<State> {
   readonly turn: number;
   readonly ms: number;
   readonly configurations: number;
+  /** How far its earlier turns got. */
+  readonly reached?: number | undefined;
 }
 
 export class KeyQueue<State> {
@@ -96,7 +98,8 @@ export class KeyQueue<State> {
   /** Records the verdict, or defers the key. */
   record(pending: PendingKey<State>, keyResult: SubhistoryResult): void {
     const { subhistory } = pending;
-    const { decision, algorithm, bytes } = keyResult;
+    const { algorithm, bytes } = keyResult;
+    const decision = withReached(keyResult.decision, pending.reached);
     const ms = pending.ms + keyResult.ms;
     const configurations = pending.configurations + keyResult.configurations;
     this.#allowance -= keyResult.configurations;
@@ -104,7 +107,13 @@ export class KeyQueue<State> {
     if (decision.validity === 'unknown' && decision.cause === 'limit' && why === undefined) {
       why = this.#whyNoFurtherTurn();
       if (why === undefined) {
-        this.#pending.push({ subhistory, turn: pending.turn + 1, ms, configurations });
+        this.#pending.push({
+          subhistory,
+          turn: pending.turn + 1,
+          ms,
+          configurations,
+          reached: decision.reached,
+        });
         return;
       }
     }
@@ -121,6 +130,12 @@ export class KeyQueue<State> {
       return `${this.algorithm} alone cannot decide`;
     return this.#allowance > 0 ? undefined : cutShortText;
   }
+}
+
+/** A turn that the budget ends may get less far than the one before. */
+function withReached(decision: Decision, earlier: number | undefined): Decision {
+  if (decision.validity !== 'unknown' || earlier === undefined) return decision;
+  return { ...decision, reached: Math.max(earlier, decision.reached ?? 0) };
 }
 
 /**

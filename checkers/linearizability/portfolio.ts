@@ -2,7 +2,7 @@
 
 import type { Model } from '../model.ts';
 import type { Algorithm, KeyDecision, Limits, Undecided } from './algorithm.ts';
-import { guidedSearch } from './guided-search.ts';
+import { guidedSearch } from './guided/guided-search.ts';
 import { generalSearch } from './search/general-search.ts';
 import { type Subhistory, subhistoryOf } from './subhistory.ts';
 import { uniqueWrites } from './unique-writes.ts';

@@ -95,8 +95,12 @@ export function movesOf<State>(model: Model<State>, operations: readonly Operati
 
 /** The columns of {@link Moves} that every model has. */
 export function positionsOf(operations: readonly Operation[]): Pick<Moves, 'invoked' | 'completed'> {
-  return {
-    invoked: Int32Array.from(operations, ({ invokedAt }) => invokedAt),
-    completed: Int32Array.from(operations, ({ completedAt }) => Math.min(completedAt, NEVER)),
-  };
+  const invoked = new Int32Array(operations.length);
+  const completed = new Int32Array(operations.length);
+  // A loop, because `from` with a callback takes ten times as long.
+  for (let row = 0; row < operations.length; row++) {
+    invoked[row] = operations[row]!.invokedAt;
+    completed[row] = Math.min(operations[row]!.completedAt, NEVER);
+  }
+  return { invoked, completed };
 }

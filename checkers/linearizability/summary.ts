@@ -11,15 +11,19 @@ import {
   worst,
 } from '../checker.ts';
 import type { Counterexample } from '../counterexample.ts';
+import { groupedDigits } from '../grouped-digits.ts';
+import type { Operation } from '../history/operation.ts';
 import type { Json } from '../json.ts';
+import { operationRef } from '../operation-reference.ts';
 import { plural } from '../plural.ts';
 import type { SubhistoryResult } from './check-subhistory.ts';
 import { list } from './explain/describe-operation.ts';
+import { acted } from './explain/explanation.ts';
 import type { Partition } from './partition.ts';
 import type { Subhistory } from './subhistory.ts';
 
 export type KeyVerdict = SubhistoryResult & {
-  readonly subhistory: Pick<Subhistory<unknown>, 'key' | 'size'>;
+  readonly subhistory: Pick<Subhistory<unknown>, 'key' | 'size' | 'operations'>;
 };
 
 export interface Checked extends Pick<Partition<unknown>, 'operations' | 'succeeded'> {
@@ -102,7 +106,28 @@ function describeUndecided(verdicts: readonly KeyVerdict[], budget: Budget): str
   const decided = verdicts.filter(({ decision }) => decision.validity === 'valid').length;
   const rest =
     decided === 0 ? '' : `; ${plural(decided, 'other key')} ${decided === 1 ? 'is' : 'are'} linearizable`;
-  return `${list(clauses)}${rest}`;
+  return `${list(clauses)}${describeProgress(open)}${rest}`;
+}
+
+/** Names the earliest operation at which a search was stuck, since a violation would be there or later. */
+function describeProgress(open: readonly KeyVerdict[]): string {
+  const [first] = open
+    .flatMap(({ subhistory, decision }) =>
+      decision.validity === 'unknown' && decision.reached !== undefined
+        ? { subhistory, reached: decision.reached }
+        : [],
+    )
+    .sort((a, b) => a.reached - b.reached);
+  if (first === undefined) return '';
+  const operations = first.subhistory.operations();
+  const stuckAt = operations.find(({ completedAt }) => completedAt === first.reached) as Operation;
+  const ordered = operations.filter(({ completedAt }) => completedAt < first.reached).length;
+  const keyClause =
+    open.length > 1 && first.subhistory.key !== undefined ? ` on key ${first.subhistory.key}` : '';
+  return (
+    `; an order exists for the first ${groupedDigits(ordered)} of ${plural(operations.length, 'operation')}${keyClause}, ` +
+    `but none was found past ${operationRef(stuckAt.id)} (${acted(stuckAt)})`
+  );
 }
 
 /** Each reason once, even if it applies to several keys. */

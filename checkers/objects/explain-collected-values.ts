@@ -15,10 +15,12 @@ import {
   includes,
   isBefore,
   isDone,
+  mayPrecede,
   neverPut,
   timeAt,
 } from '../linearizability/explain/explanation.ts';
 import { operationRef } from '../operation-reference.ts';
+import { registerKey } from './register/register-model.ts';
 import { elementsRead } from './set/elements-read.ts';
 
 interface Calls {
@@ -44,10 +46,7 @@ const listCalls: Calls = {
 
 export function explainSet<State>(input: ExplanationInput<State>): Explanation | undefined {
   const missing = (one: Operation, other: Operation): Json | undefined =>
-    seenBy(one).find(
-      (value) =>
-        !includes(seenBy(other), value) && callsOf(input, 'remove', value, input.shrunk.culprit).length === 0,
-    );
+    missedValue(input, one, other, input.shrunk.culprit);
   return (
     repeated(input) ??
     neverOrLost(input, setCalls) ??
@@ -81,6 +80,31 @@ function seenBy({ call, result }: Operation): readonly Json[] {
   return call.f === 'contains' && call.value !== undefined && result?.value === true ? [call.value] : [];
 }
 
+function keysOf(values: readonly Json[]): ReadonlySet<string | number> {
+  return new Set(values.map(registerKey));
+}
+
+/** The values of the calls of `f` that may have taken effect before `by` completed, once for each call. */
+function valuesCalled<State>(input: ExplanationInput<State>, f: string, by: Operation): Json[] {
+  return input.all.filter((one) => mayPrecede(one, f, by)).map(({ call }) => call.value as Json);
+}
+
+/** A value that `seer` found and `misser` did not, and that no remove had begun to take out when `by` completed. */
+function missedValue<State>(
+  input: ExplanationInput<State>,
+  seer: Operation,
+  misser: Operation,
+  by: Operation,
+): Json | undefined {
+  const explained = keysOf([...seenBy(misser), ...valuesCalled(input, 'remove', by)]);
+  return seenBy(seer).find((value) => !explained.has(registerKey(value)));
+}
+
+function countsOf(values: readonly Json[]): (value: Json) => number {
+  const groups = Map.groupBy(values, registerKey);
+  return (value) => groups.get(registerKey(value))?.length ?? 0;
+}
+
 function readsOf<State>({ shrunk }: ExplanationInput<State>): Operation[] {
   return shrunk.operations.filter((one) => one.call.f === 'read' && isDone(one));
 }
@@ -93,17 +117,19 @@ function neverOrLost<State>(input: ExplanationInput<State>, calls: Calls): Expla
     (by) => ['read', 'contains'].includes(by.call.f) && isDone(by) && by.completedAt <= culprit.completedAt,
   );
   for (const by of observations) {
-    const value = seenBy(by).find((one) => callsOf(input, calls.put, one, by).length === 0);
+    const put = keysOf(valuesCalled(input, calls.put, by));
+    const value = seenBy(by).find((one) => !put.has(registerKey(one)));
     if (isNew && value !== undefined)
       return neverPut(input, by, { value, verb: calls.verb, call: calls.put });
   }
   for (const by of observations) {
+    const seen = keysOf(seenBy(by));
     const lost = operations.find(
       (put) =>
         put.call.f === calls.put &&
         isDone(put) &&
         isBefore(put, by) &&
-        !includes(seenBy(by), put.call.value) &&
+        !seen.has(registerKey(put.call.value)) &&
         (by.call.f === 'read' || sameValue(by.call.value, put.call.value)) &&
         callsOf(input, 'remove', put.call.value, by).length === 0,
     );
@@ -136,9 +162,7 @@ function vanished<State>(input: ExplanationInput<State>, calls: Calls): Explanat
   const reads = readsOf(input);
   for (const missedBy of reads) {
     for (const known of reads.filter((one) => isBefore(one, missedBy))) {
-      const value = seenBy(known).find(
-        (one) => !includes(seenBy(missedBy), one) && callsOf(input, 'remove', one, missedBy).length === 0,
-      );
+      const value = missedValue(input, known, missedBy, missedBy);
       if (value === undefined) continue;
       const { because, ...fate } = fateOf(input, value, missedBy, calls);
       return {
@@ -153,8 +177,8 @@ function vanished<State>(input: ExplanationInput<State>, calls: Calls): Explanat
 
 function repeated<State>(input: ExplanationInput<State>): Explanation | undefined {
   for (const read of readsOf(input)) {
-    const values = seenBy(read);
-    const value = values.find((one, at) => includes(values.slice(at + 1), one));
+    const timesRead = countsOf(seenBy(read));
+    const value = seenBy(read).find((one) => timesRead(one) > 1);
     if (value === undefined) continue;
     return {
       shape: 'appended-twice',
@@ -213,10 +237,12 @@ function appendedTwice<State>(input: ExplanationInput<State>): Explanation | und
   const { model } = input;
   if (model.describe(model.init()) !== '[]') return undefined;
   for (const read of readsOf(input)) {
+    const timesRead = countsOf(seenBy(read));
+    const timesAppended = countsOf(valuesCalled(input, 'append', read));
     for (const value of seenBy(read)) {
-      const times = seenBy(read).filter((other) => sameValue(other, value)).length;
+      const times = timesRead(value);
+      if (timesAppended(value) === 0 || timesAppended(value) >= times) continue;
       const appends = callsOf(input, 'append', value, read);
-      if (appends.length === 0 || appends.length >= times) continue;
       const often = (count: number): string => ['', 'once', 'twice'][count] ?? `${count} times`;
       return {
         shape: 'appended-twice',
@@ -232,13 +258,13 @@ function appendedTwice<State>(input: ExplanationInput<State>): Explanation | und
 /** Explains a list that has a value behind one that was appended after it. */
 function outOfOrder<State>(input: ExplanationInput<State>): Explanation | undefined {
   const appends = input.shrunk.operations.filter((one) => one.call.f === 'append' && isDone(one));
-  const placeIn = (read: Operation, { call }: Operation): number =>
-    seenBy(read).findIndex((value) => call.value !== undefined && sameValue(value, call.value));
   for (const read of readsOf(input)) {
+    const places = new Map<string | number, number>();
+    for (const [place, value] of seenBy(read).entries()) places.getOrInsert(registerKey(value), place);
+    const placeOf = ({ call }: Operation): number => places.get(registerKey(call.value)) ?? -1;
     for (const first of appends) {
       const second = appends.find(
-        (one) =>
-          isBefore(first, one) && placeIn(read, one) !== -1 && placeIn(read, one) < placeIn(read, first),
+        (one) => isBefore(first, one) && placeOf(one) !== -1 && placeOf(one) < placeOf(first),
       );
       if (second === undefined) continue;
       const [one, other] = [first, second].map(({ call }) => valueText(call.value));

@@ -11,8 +11,9 @@ import { fromAnyState } from '../linearizability/any-state.ts';
 import { explain } from '../linearizability/explain/explain.ts';
 import { partition } from '../linearizability/partition.ts';
 import { decideKey } from '../linearizability/portfolio.ts';
-import { invalidityTest, shrink } from '../linearizability/shrink/shrink.ts';
+import { shrink } from '../linearizability/shrink/shrink.ts';
 import { suffix } from '../linearizability/shrink/subhistories.ts';
+import { subhistoryOf } from '../linearizability/subhistory.ts';
 import type { Model } from '../model.ts';
 import type { LiveChecker, OnlineVerdict } from './live-checker.ts';
 
@@ -139,7 +140,8 @@ export class OnlineChecker<State> implements LiveChecker {
     const limits = { budget: budget({}), configurations: this.#options.configurations };
     if (cut !== undefined) {
       const operations = suffix(this.#model, history.operations(), cut);
-      if (invalidityTest(this.#model, limits)(operations, 'any'))
+      const anyState = fromAnyState(this.#model);
+      if (anyState && decideKey(subhistoryOf(anyState, operations), limits).decision.validity === 'invalid')
         this.#stop(
           'invalid',
           `no valid order${keyClause(key)} for the latest operations, from any starting state`,

@@ -1,18 +1,16 @@
 // Histories from other tools may omit the object's initial value, and may record nil for a read with an unknown result. An
 // invalid key is checked again under each assumption, so that the report can suggest the matching option.
 
-import { type Budget, withDeadline } from '../../checker.ts';
 import type { Assumption } from '../../counterexample.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import type { Model } from '../../model.ts';
-import { decideKey } from '../portfolio.ts';
+import type { Share } from '../shrink/share.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { isNilRead, isRead } from './nil-reads.ts';
 
 const MAX_OPERATIONS = 200_000;
 const MAX_CONFIGURATIONS = 20_000;
-const MAX_MS = 1_000;
 
 /**
  * The assumption under which the key is linearizable; undefined if there is none or the limits are reached. `model`
@@ -22,12 +20,11 @@ export function assumptionFor<State>(
   subhistory: Subhistory<State>,
   model: Model<State>,
   culprit: Operation,
-  budget: Budget,
+  share: Share,
 ): Assumption | undefined {
   if (subhistory.size > MAX_OPERATIONS) return undefined;
-  const limits = { budget: withDeadline(MAX_MS, budget), configurations: MAX_CONFIGURATIONS };
   const isValid = (seededModel: Model<unknown>, candidates: readonly Operation[]): boolean =>
-    decideKey(subhistoryOf(seededModel, candidates), limits).decision.validity === 'valid';
+    share.decide(subhistoryOf(seededModel, candidates), MAX_CONFIGURATIONS)?.validity === 'valid';
   const operations = subhistory.operations();
   for (const value of initialValues(model, operations, culprit)) {
     const seededModel = startingWith(model, value);

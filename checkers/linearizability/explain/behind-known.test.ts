@@ -95,3 +95,42 @@ it('is undecided if the budget runs out', async () => {
   ];
   expect(await behind(['lost-write'], ops, budget({ interrupted: () => true }))).toBe('undecided');
 });
+
+/** Every write is followed by a stale read. `middle` comes halfway. */
+function lagging(rounds: number, middle: ScriptedOp[] = []): ScriptedOp[] {
+  const half = (from: number) => Array.from({ length: rounds / 2 }, (_, i) => staleRead(from + i + 1)).flat();
+  return [...write(100), ...half(100), ...middle, ...write(100_000), ...half(100_000)];
+}
+
+it('finds a lasting loss and an invented value among many stale reads', async () => {
+  const otherKey = write(1).map((op) => ({ ...op, key: 'other' }));
+  const loss = [...write(5), ...write(6), ...read(5), ...otherKey, ...read(5)];
+  const kindsWith = async (middle: ScriptedOp[]) => {
+    const checker = builtInChecker({ checker: 'linearizable', model: 'register' }, { known: ['stale-read'] });
+    const result = await checker?.check(scripted(...lagging(100, middle)), budget({}));
+    return result?.counterexamples?.[0]?.shape;
+  };
+  expect(await kindsWith([])).toBe('stale-read');
+  expect(await kindsWith(loss)).toBe('lost-write');
+  expect(await kindsWith(read(99))).toBe('never-written');
+  expect(await behind(['stale-read'], lagging(100, violations['lost-write']))).toBe('lost-write');
+});
+
+it('takes ten times the work for ten times the stale reads', async () => {
+  const workFor = async (rounds: number): Promise<number> => {
+    let moves = 0;
+    const register = casRegister();
+    const model: typeof register = {
+      ...register,
+      move: (call, result) => (moves++, register.move!(call, result)),
+    };
+    const history = scripted(...lagging(rounds));
+    const subhistory = subhistoryOf(model, history.operations());
+    const checked = checkSubhistory(subhistory, { budget: budget({}) });
+    expect(await violationBehind(['stale-read'], history, [{ ...checked, subhistory }], budget({}))).toBe(
+      'nothing',
+    );
+    return moves;
+  };
+  expect(await workFor(1000)).toBeLessThan(13 * (await workFor(100)));
+});

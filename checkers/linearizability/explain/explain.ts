@@ -1,7 +1,7 @@
 // Shrinks and explains violations: what happened, what was observed, and why no order is legal.
 
 import { setImmediate } from 'node:timers/promises';
-import { type Budget, withDeadline, withMoreTime } from '../../checker.ts';
+import { type Budget, withMoreTime } from '../../checker.ts';
 import type { Counterexample, WrongAnswer } from '../../counterexample.ts';
 import { modelGuard } from '../../custom-model/model-guard.ts';
 import { countSharedFaults } from '../../faults/shared-faults.ts';
@@ -14,6 +14,7 @@ import { operationRef } from '../../operation-reference.ts';
 import { plural } from '../../plural.ts';
 import type { Verdict } from '../key-queue.ts';
 import type { Refusal } from '../shrink/refuted-answer.ts';
+import { Share } from '../shrink/share.ts';
 import { type Shrunk, shrink } from '../shrink/shrink.ts';
 import type { Subhistory } from '../subhistory.ts';
 import { assumptionFor } from './assumptions.ts';
@@ -30,9 +31,6 @@ import { withoutEcho } from './without-echo.ts';
 import { firstAndLast, type Proof, wrongResults } from './wrong-results.ts';
 
 const MAX_EXPLAINED_KEYS = 5;
-/** Time limit for shrinking one key: the larger of this value and a multiple of the time spent on checking it. */
-const MIN_SHRINK_MS = 3000;
-const SHRINK_TIME_FACTOR = 4;
 /** The minimum time for explaining a violation, even if the budget has run out. */
 const MIN_EXPLAIN_MS = 500;
 
@@ -54,25 +52,27 @@ export async function explainWorst<State>(
   const firstByKey = new Map<Subhistory<State>, Shrunk>();
   const result: { readonly worst: Counterexample; readonly shown: Counterexample }[] = [];
   const limit = withMoreTime(MIN_EXPLAIN_MS, budget);
+  const share = Share.after(workOf(verdicts), limit);
   const invalidKeys = verdicts
-    .flatMap(({ subhistory, decision, ms }) => {
+    .flatMap(({ subhistory, decision }) => {
       if (decision.validity !== 'invalid') return [];
       const { model, size } = subhistory;
       const isSearched = size <= MAX_STALEST_READ_OPERATIONS && limit.giveUp(0) === undefined;
       const staleReads = isSearched ? stalestReads(history, model, subhistory.operations()) : [];
-      return [{ subhistory, decision, ms, old: staleReads }];
+      return [{ subhistory, decision, old: staleReads }];
     })
     .sort((a, b) => compareReads(a.old[0], b.old[0]) || a.subhistory.size - b.subhistory.size);
   for (const invalid of invalidKeys.slice(0, MAX_EXPLAINED_KEYS)) {
     const explained = modelGuard(invalid.subhistory.model, budget)(() => explainInvalidKey(invalid));
     if (explained === undefined) break;
     result.push(explained);
+    if (share.isUsedUp) break;
     await setImmediate();
   }
   const ranked = result
     .sort((a, b) => compareViolations(history, a.worst, b.worst))
     .map(({ shown }) => shown);
-  const proofs = wrongResults(invalidKeys, firstByKey, limit);
+  const proofs = wrongResults(invalidKeys, firstByKey, limit, share);
   return {
     counterexamples: withEarliestFirst(
       history,
@@ -92,7 +92,7 @@ export async function explainWorst<State>(
       model,
       budget,
     )(() => {
-      if (assumptionModel && assumptionFor(subhistory, assumptionModel, culprit, limit)) return undefined;
+      if (assumptionModel && assumptionFor(subhistory, assumptionModel, culprit, share)) return undefined;
       return explain({ history, model, key, all: subhistory.operations(), size, shrunk });
     });
   }
@@ -100,13 +100,11 @@ export async function explainWorst<State>(
   function explainInvalidKey({
     subhistory,
     decision,
-    ms,
     old: staleReads,
   }: (typeof invalidKeys)[number]): (typeof result)[number] {
     const { key, model, size } = subhistory;
     const all = subhistory.operations();
-    const shrinkBudget = withDeadline(Math.max(MIN_SHRINK_MS, SHRINK_TIME_FACTOR * ms), limit);
-    const first = shrink(subhistory, decision, shrinkBudget);
+    const first = shrink(subhistory, decision, share);
     firstByKey.set(subhistory, first);
     const explainKey = (shrunk: Shrunk): Counterexample =>
       explain({ history, model, key, all, size, shrunk });
@@ -123,10 +121,17 @@ export async function explainWorst<State>(
     const validIf =
       assumptionModel === undefined || shown.shape === 'failed-took-effect'
         ? undefined
-        : assumptionFor(subhistory, assumptionModel, first.culprit, limit);
+        : assumptionFor(subhistory, assumptionModel, first.culprit, share);
     const assumption = validIf !== undefined && { validIf };
     return { worst: { ...worst, ...assumption }, shown: { ...shown, ...assumption } };
   }
+}
+
+function workOf<State>(verdicts: readonly Verdict<State>[]): { operations: number; configurations: number } {
+  return {
+    operations: verdicts.reduce((sum, { subhistory }) => sum + subhistory.size, 0),
+    configurations: verdicts.reduce((sum, { configurations }) => sum + configurations, 0),
+  };
 }
 
 /** A lost delete suggests rarer causes than a lost write, so it leads only if no key has lost a plain write. */

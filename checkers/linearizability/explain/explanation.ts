@@ -110,15 +110,13 @@ export function callsOf<State>(
   value: Json | undefined,
   by: Operation,
 ): Operation[] {
-  return all.filter(
-    ({ call, result, invokedAt }) =>
-      call.f === f &&
-      value !== undefined &&
-      sameValue(call.value, value) &&
-      result?.mismatch !== true &&
-      result?.value !== false &&
-      invokedAt < by.completedAt,
-  );
+  return all.filter((one) => mayPrecede(one, f, by) && sameValue(one.call.value, value));
+}
+
+/** Whether the operation is a call of `f` with a value that may have taken effect before `by` completed. */
+export function mayPrecede({ call, result, invokedAt }: Operation, f: string, by: Operation): boolean {
+  const mayHaveEffect = result?.mismatch !== true && result?.value !== false;
+  return call.f === f && call.value !== undefined && mayHaveEffect && invokedAt < by.completedAt;
 }
 
 /**

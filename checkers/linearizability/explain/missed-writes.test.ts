@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { done, info, invoke, ok, scripted } from '../../history/scripted-history.fixture.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
-import { missedWrites } from './oldest-read.ts';
+import { findMisses } from './oldest-read.ts';
 
 it.each([
   ['timed out', info(1, 'cas'), [2]],
@@ -15,6 +15,6 @@ it.each([
     invoke(0, 'read'),
     ok(0, 'read', 1),
   );
-  const missed = missedWrites(casRegister(), history.operations(), true);
+  const missed = findMisses(casRegister(), history.operations(), true);
   expect(missed.map(({ newer }) => newer.call.value)).toEqual(lost);
 });

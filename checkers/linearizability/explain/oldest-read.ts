@@ -35,7 +35,9 @@ export function oldestRead<State>(
   { lost = false, inFault = false }: { readonly lost?: boolean; readonly inFault?: boolean } = {},
 ): StaleRead | undefined {
   let oldest: StaleRead | undefined;
-  for (const { newer, read } of missedWrites(model, operations, lost)) {
+  for (const { newer, read } of lost
+    ? findMisses(model, operations, true)
+    : missedWrites(model, operations)) {
     const age = history.time(read.invokedAt) - history.time(newer.completedAt);
     const faults = countSharedFaults(history, newer, read);
     if (oldest !== undefined && ((inFault ? faults - oldest.faults : 0) || age - oldest.age) <= 0) continue;
@@ -49,21 +51,42 @@ export function proofOfMiss(newer: Operation, read: Operation): Shrunk {
   return { operations: [newer, read], culprit: read, start: 'any', shape: 'stale-read' };
 }
 
+interface Miss {
+  readonly newer: Operation;
+  readonly read: Operation;
+}
+
+/** Several explanations of a key ask for them. */
+const knownMisses = new WeakMap<
+  readonly Operation[],
+  { readonly model: unknown; readonly misses: readonly Miss[] }
+>();
+
 /** Each read of a value that had certainly been replaced, with the first write that it missed. */
-export function missedWrites<State>(
+export function missedWrites<State>(model: Model<State>, operations: readonly Operation[]): readonly Miss[] {
+  const known = knownMisses.get(operations);
+  if (known?.model === model) return known.misses;
+  const misses = findMisses(model, operations, false);
+  knownMisses.set(operations, { model, misses });
+  return misses;
+}
+
+/** With `lost`, only of writes that no operation observed. */
+export function findMisses<State>(
   model: Model<State>,
   operations: readonly Operation[],
-  lost = false,
-): readonly { readonly newer: Operation; readonly read: Operation }[] {
+  lost: boolean,
+): readonly Miss[] {
   if (model.move === undefined) return [];
   const keys = operations.map((operation) => stateKeys(model, operation));
-  const seen = new Set(keys.filter((_, i) => operations[i]?.result !== undefined).map(({ needs }) => needs));
+  const observations = lost ? keys.filter((_, i) => operations[i]?.result !== undefined) : [];
+  const seen = new Set(observations.map(({ needs }) => needs));
   const certainAt = certainTimes(model.key(model.init()), operations, keys);
   // Sorted by invocation. `firstDone[i]` is the write that completes first among those from `i` on.
   const writes = operations
     .filter(({ result }, i) => {
       const leaves = keys[i]?.leaves;
-      return result !== undefined && leaves !== undefined && !(lost && seen.has(leaves));
+      return result !== undefined && leaves !== undefined && !seen.has(leaves);
     })
     .sort((a, b) => a.invokedAt - b.invokedAt);
   const firstDone = [...writes];

@@ -1,16 +1,14 @@
 // Finds the wrong results on all invalid keys, of which only a few are explained.
 
-import { type Budget, withDeadline } from '../../checker.ts';
+import type { Budget } from '../../checker.ts';
 import type { WrongAnswer } from '../../counterexample.ts';
 import { modelGuard } from '../../custom-model/model-guard.ts';
 import type { Invalid } from '../algorithm.ts';
-import { invalidityTest, type Shrunk, shrink } from '../shrink/shrink.ts';
+import type { Share } from '../shrink/share.ts';
+import { type Shrunk, shrink } from '../shrink/shrink.ts';
 import { prefix } from '../shrink/subhistories.ts';
-import type { Subhistory } from '../subhistory.ts';
+import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { MAX_STALEST_READ_OPERATIONS, missedWrites, proofOfMiss } from './oldest-read.ts';
-
-const MAX_SEARCH_MS = 3000;
-const MAX_CONFIGURATIONS = 200_000;
 
 export interface Proof<State> {
   readonly subhistory: Subhistory<State>;
@@ -25,8 +23,8 @@ export function wrongResults<State>(
   invalidKeys: readonly { readonly subhistory: Subhistory<State>; readonly decision: Invalid }[],
   shrunk: ReadonlyMap<Subhistory<State>, Shrunk>,
   budget: Budget,
+  share: Share,
 ): Proof<State>[] {
-  const limits = { budget: withDeadline(MAX_SEARCH_MS, budget), configurations: MAX_CONFIGURATIONS };
   const proofs: Proof<State>[] = [];
   let firstEnd: number | undefined;
   const include = (subhistory: Subhistory<State>, proof: Shrunk): void => {
@@ -38,15 +36,15 @@ export function wrongResults<State>(
   for (const [subhistory, proof] of shrunk) include(subhistory, proof);
   for (const { subhistory, decision } of invalidKeys) {
     const { model, size } = subhistory;
-    if (size > MAX_STALEST_READ_OPERATIONS || limits.budget.giveUp(0) !== undefined) continue;
+    if (size > MAX_STALEST_READ_OPERATIONS || budget.giveUp(0) !== undefined) continue;
     const guard = modelGuard(model, budget);
     guard(() => {
       const all = subhistory.operations();
       for (const { newer, read } of missedWrites(model, all)) include(subhistory, proofOfMiss(newer, read));
       const end = firstEnd ?? 0;
       if (shrunk.has(subhistory) || (decision.reached ?? 0) >= end) return;
-      if (invalidityTest(model, limits)(prefix(model, all, end - 1), 'initial'))
-        include(subhistory, shrink(subhistory, decision, limits.budget));
+      if (share.decide(subhistoryOf(model, prefix(model, all, end - 1)))?.validity === 'invalid')
+        include(subhistory, shrink(subhistory, decision, share));
     });
   }
   return proofs.sort((a, b) => a.shrunk.culprit.completedAt - b.shrunk.culprit.completedAt);

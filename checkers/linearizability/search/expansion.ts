@@ -35,6 +35,9 @@ const MAX_CRASHED = 4;
 /** Maximum number of states for each operation while crashed operations can be used without limit: a counter has more. */
 const MAX_STATES = 8;
 
+/** A class, and the invocation events of its crashed operations. */
+type CrashedClass = readonly [index: number, starts: readonly number[]];
+
 export class Expansion<State> {
   /** The configurations after the last completion. */
   layer: Layer;
@@ -87,10 +90,10 @@ export class Expansion<State> {
   }
 
   /**
-   * Processes the completion of an open operation at event `now`. With `minimizeCrashed`, as few crashed
-   * operations as possible are used. Returns whether all possibilities were tried.
+   * Processes the completion of an open operation at event `now`. With `latestCrashed`, as few crashed operations as possible are
+   * used, and only that many of the latest classes are combined. Returns whether all possibilities were tried.
    */
-  complete(row: number, now: number, minimizeCrashed: boolean): boolean {
+  complete(row: number, now: number, latestCrashed: number | undefined): boolean {
     this.#target = row;
     this.#now = now;
     const intermediate = this.#intermediate;
@@ -105,16 +108,41 @@ export class Expansion<State> {
       if (this.#isPlaced(row)) this.#emit();
       else intermediate.add(this.#successor, this.#step);
     }
-    let visited = 0;
-    let crashed = 0;
-    for (let round = 0; ; round++) {
-      // The list grows during this loop.
-      for (; visited < intermediate.count; visited++)
-        if (this.#load(intermediate, visited)) this.#placeOpen();
-      if (crashed === visited || this.#open.crashed.size === 0) return true;
-      if (minimizeCrashed && (this.layer.count > 0 || round === MAX_CRASHED)) return false;
-      for (; crashed < visited; crashed++) if (this.#load(intermediate, crashed)) this.#placeCrashed();
+    this.#placeOpenFrom(0);
+    const { crashed } = this.#open;
+    const withoutCrashed = intermediate.count;
+    if (withoutCrashed === 0 || crashed.size === 0) return true;
+    if (latestCrashed === undefined) return this.#placeCrashedInRounds([...crashed], Infinity);
+    if (this.layer.count > 0) return false;
+    const classes = [...crashed];
+    const isExhausted = this.#placeCrashedInRounds(classes.slice(-latestCrashed), MAX_CRASHED);
+    if (classes.length <= latestCrashed) return isExhausted;
+    if (this.layer.count === 0) this.#extendWithCrashed(classes.slice(0, -latestCrashed), 0, withoutCrashed);
+    return false;
+  }
+
+  #placeOpenFrom(first: number): void {
+    // The list grows during this loop.
+    for (let i = first; i < this.#intermediate.count; i++)
+      if (this.#load(this.#intermediate, i)) this.#placeOpen();
+  }
+
+  /** Each round adds one crashed operation. With a limit, the first success ends them. Returns whether no round is left. */
+  #placeCrashedInRounds(classes: readonly CrashedClass[], maxRounds: number): boolean {
+    for (let round = 0, first = 0; first < this.#intermediate.count; round++) {
+      if (maxRounds < Infinity && (this.layer.count > 0 || round === maxRounds)) return false;
+      const end = this.#intermediate.count;
+      this.#extendWithCrashed(classes, first, end);
+      first = end;
     }
+    return true;
+  }
+
+  /** Extends these intermediate configurations by one crashed operation, and then by open ones. */
+  #extendWithCrashed(classes: readonly CrashedClass[], first: number, end: number): void {
+    const firstNew = this.#intermediate.count;
+    for (let i = first; i < end; i++) if (this.#load(this.#intermediate, i)) this.#placeCrashed(classes);
+    this.#placeOpenFrom(firstNew);
   }
 
   /** Copies a configuration to extend it; returns false if it is dominated. */
@@ -207,11 +235,11 @@ export class Expansion<State> {
     this.#step = { rowOrClass: row, isCrashed: false, isHidden, before: this.#step };
   }
 
-  #placeCrashed(): void {
+  #placeCrashed(crashed: readonly CrashedClass[]): void {
     const { start, classes, class: classOf } = this.#timeline;
     const [mode, since] = [this.#source[MODE] as number, this.#source[SINCE] as number];
     const isOverwrite = classes[classOf[this.#target] as number]?.kind === OVERWRITE;
-    for (const [index, starts] of this.#open.crashed) {
+    for (const [index, starts] of crashed) {
       if (classes[index]?.kind === CHANGE) this.#useCrashed(index, starts, mode >= HIDDEN);
       else if (!isOverwrite && (mode === BEFORE || mode === EXTENDED)) {
         this.#useCrashed(index, starts, false);

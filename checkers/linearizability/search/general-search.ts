@@ -4,21 +4,22 @@ import type { Budget } from '../../checker.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
 import type { Algorithm, Decision, Limits } from '../algorithm.ts';
-import { fromEachState } from '../any-state.ts';
-import { prefix, suffix } from '../shrink/subhistories.ts';
+import { fromAnyState, fromEachState } from '../any-state.ts';
+import { between } from '../shrink/subhistories.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { Effort } from './effort.ts';
 import { search } from './layered-search.ts';
+import { PossibleStates } from './possible-states.ts';
 import { searchInTurns } from './take-turns.ts';
-import { timelineOf } from './timeline.ts';
+import { type Timeline, timelineOf } from './timeline.ts';
 import { ObserverChangedState } from './transitions.ts';
 import { FieldWasRead, UnreadFields } from './unread-fields.ts';
 
 /** The number of configurations kept in each layer. */
 const INITIAL_BEAM_WIDTH = 6;
 /**
- * When the search is stuck, the operations just before that position are checked separately. These are the window sizes,
- * and the configuration limit for each.
+ * When the search is stuck, the operations just before that position are checked separately, if the model can start from any state.
+ * These are the window sizes, and the configuration limit for each.
  */
 const WINDOW_SIZES = [8, 32, 128, 512];
 const CONFIGURATIONS_PER_WINDOW = 100_000;
@@ -59,35 +60,41 @@ function searchRows<State>(subhistory: Subhistory<State>, limits: Limits, unread
   const timeline = timelineOf(subhistory, unread);
   const completionAt = (event: number): number =>
     subhistory.operation((timeline.events[event] as number) >> 1).completedAt;
-  const decision = searchInTurns(model, timeline, {
-    ...limits,
-    width: INITIAL_BEAM_WIDTH,
-    isHopeless: (event) =>
-      hasNoOrderFromAnyState(model, subhistory.operations(), completionAt(event), limits.budget),
-  });
-  if (decision.validity !== 'invalid') return decision;
-  const reached = completionAt(decision.reached ?? 0);
+  const effort = new Effort(limits.budget, Infinity);
+  let possibleStates: PossibleStates<State> | undefined;
+  const isHopeless = (event: number): boolean => {
+    if (fromAnyState(model) === undefined)
+      return (possibleStates ??= new PossibleStates(model, timeline, effort)).refutes(event);
+    return WINDOW_SIZES.some((size) => {
+      const first = earlierCompletion(timeline, event, size);
+      const start = first === undefined ? 0 : completionAt(first);
+      const window = between(model, subhistory.operations(), start, completionAt(event));
+      return hasNoOrderFromAnyState(model, window, limits.budget);
+    });
+  };
+  const found = searchInTurns(model, timeline, { ...limits, width: INITIAL_BEAM_WIDTH, isHopeless });
+  const decision = { ...found, configurations: found.configurations + effort.configurations };
+  if (decision.validity === 'valid' || decision.reached === undefined) return decision;
+  const reached = completionAt(decision.reached);
+  if (decision.validity === 'unknown') return { ...decision, reached };
   // In models without moves, the violation may depend on results that were recorded after this position.
   return { ...decision, reached, by: model.move === undefined ? Infinity : reached };
 }
 
-/** Whether some suffix of the history up to this position has no legal order from any state. */
+/** The event of the completion that is `count` completions before this event; undefined if there are fewer. */
+function earlierCompletion({ events }: Timeline, event: number, count: number): number | undefined {
+  for (let at = event - 1, left = count; at >= 0; at--)
+    if ((events[at]! & 1) === 1 && --left === 0) return at;
+  return undefined;
+}
+
 function hasNoOrderFromAnyState<State>(
   model: Model<State>,
-  operations: readonly Operation[],
-  end: number,
+  window: readonly Operation[],
   budget: Budget,
 ): boolean {
-  const known = prefix(model, operations, end);
-  const ends = known
-    .map(({ completedAt }) => completedAt)
-    .filter((position) => position < Infinity)
-    .sort((a, b) => b - a);
   const limits = { budget, configurations: CONFIGURATIONS_PER_WINDOW, width: Infinity, isUnlimited: true };
-  return WINDOW_SIZES.some((length) => {
-    const window = suffix(model, known, ends[length] ?? 0);
-    return fromEachState(model, window)?.every(
-      (from) => search(from, timelineOf(subhistoryOf(from, window)), limits).validity === 'invalid',
-    );
-  });
+  const isInvalid = (from: Model<unknown>): boolean =>
+    search(from, timelineOf(subhistoryOf(from, window)), limits).validity === 'invalid';
+  return fromEachState(model, window)?.every(isInvalid) === true;
 }

@@ -56,16 +56,21 @@ interface Checkpoint {
   readonly content: LayerSnapshot;
 }
 
-/** In an invalid decision, `reached` is the event of the completion that no configuration survived. */
+/** `reached` is an event: the furthest completion that the search did not get past, or was working on. */
 export function search<State>(model: Model<State>, timeline: Timeline, options: SearchOptions): Decision {
   const effort = new Effort(options.budget, options.configurations ?? Infinity);
-  return effort.decide(() => {
+  let layered: LayeredSearch<State> | undefined;
+  const decision = effort.decide(() => {
     effort.allocate(timeline.start.length * BYTES_PER_ROW);
-    return new LayeredSearch(model, timeline, options, effort).run();
+    layered = new LayeredSearch(model, timeline, options, effort);
+    return layered.run();
   });
+  return decision.validity === 'unknown' ? { ...decision, reached: layered?.reached } : decision;
 }
 
 class LayeredSearch<State> {
+  /** The furthest completion so far. */
+  reached: number | undefined;
   readonly #timeline: Timeline;
   readonly #options: SearchOptions;
   readonly #effort: Effort;
@@ -108,12 +113,14 @@ class LayeredSearch<State> {
         if (kind[row] === OBSERVER) this.#expansion.placeObserver(row);
         continue;
       }
+      this.reached = Math.max(this.reached ?? 0, at);
       if (this.#expansion.layer.releaseBit(word[row] as number, bit[row] as number)) {
         this.#open.advance(event);
         continue;
       }
       const minimizeCrashed = this.#level < EXACT_USES_LEVEL && this.#options.width < Infinity;
-      if (!this.#expansion.complete(row, at, minimizeCrashed)) this.#isComplete = false;
+      if (!this.#expansion.complete(row, at, minimizeCrashed ? 2 * this.#width : undefined))
+        this.#isComplete = false;
       this.#open.advance(event);
       if (this.#expansion.layer.count === 0) {
         if (

@@ -21,7 +21,7 @@ const SHORT_TURN_STEPS = STEPS_PER_POLL / 4;
 /** Good progress: at most this many steps for each event. */
 const MAX_STEPS_PER_EVENT = 32;
 
-/** In an invalid decision, `reached` is an event. */
+/** `reached` is an event. */
 export function searchInTurns<State>(
   model: Model<State>,
   timeline: Timeline,
@@ -45,7 +45,8 @@ export function searchInTurns<State>(
   if (first.validity !== 'unknown' || first.cause !== 'memory')
     return { ...(second.decision ?? first), configurations };
   const alone = searchDepthFirst(model, timeline, options.budget);
-  return { ...alone, configurations: configurations + alone.configurations };
+  const last = alone.validity === 'unknown' ? { ...alone, reached: first.reached } : alone;
+  return { ...last, configurations: configurations + alone.configurations };
 }
 
 function searchDepthFirst<State>(model: Model<State>, timeline: Timeline, budget: Budget): Decision {

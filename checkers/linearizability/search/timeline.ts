@@ -139,8 +139,10 @@ function nameOfCall({ call, result }: Operation, unread: UnreadFields): string {
 
 function textOf(members: Call | Result, unread: UnreadFields): string {
   let text = '';
-  for (const [name, value] of Object.entries(members))
-    if (value !== undefined && !unread.has(name)) text += `${name}\n${canonicalJson(value as Json)}\n`;
+  for (const name in members) {
+    const value = Reflect.get(members, name) as Json | undefined;
+    if (value !== undefined && !unread.has(name)) text += `${name}\n${canonicalJson(value)}\n`;
+  }
   return text;
 }
 

@@ -20,8 +20,10 @@ export class UnreadFields {
   #wasRead = false;
 
   constructor(operations: readonly Operation[] = []) {
-    for (const { call, result } of operations)
-      for (const name of Object.keys({ ...call, ...result })) this.#names.add(name);
+    for (const { call, result } of operations) {
+      for (const name in call) this.#names.add(name);
+      for (const name in result) this.#names.add(name);
+    }
     for (const name of ownMembers) this.#names.delete(name);
   }
 

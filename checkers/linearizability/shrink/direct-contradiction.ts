@@ -6,7 +6,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
 import type { Start } from '../algorithm.ts';
 
-interface Contradiction {
+export interface Contradiction {
   readonly shape: RegisterShape;
   /** Sorted by invocation. They include the culprit and are not linearizable from `start`. */
   readonly operations: readonly Operation[];

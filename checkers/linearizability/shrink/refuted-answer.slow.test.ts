@@ -14,6 +14,7 @@ import { Dice, randomModelHistory } from '../testing/random-model-history.fixtur
 import { simulatedObjects } from '../testing/simulated-objects.fixture.ts';
 import { failure } from '../testing/small-histories.fixture.ts';
 import { refusalsOf } from './refuted-answer.ts';
+import { Share } from './share.ts';
 import { type Shrunk, shrink } from './shrink.ts';
 import { prefix } from './subhistories.ts';
 
@@ -65,7 +66,12 @@ describe.each(cases)('a $name with an answer that is illegal in every order', ({
       if (end === undefined) continue;
       const operations = prefix(model, whole, end);
       const culprit = operations.find(({ completedAt }) => completedAt === end) as Operation;
-      const refusals = refusalsOf(model, operations, culprit, limits);
+      const refusals = refusalsOf(
+        model,
+        operations,
+        culprit,
+        Share.after({ operations: 0, configurations: 0 }, limits.budget),
+      );
       if (refusals === undefined) continue;
       refuted++;
       if (refusals.length > 1) several++;

@@ -3,9 +3,8 @@
 
 import type { Call, Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
-import type { Limits } from '../algorithm.ts';
-import { decideKey } from '../portfolio.ts';
 import { subhistoryOf } from '../subhistory.ts';
+import type { Share } from './share.ts';
 
 export interface Refusal {
   /** Why the answer is illegal at that point, as a clause that fits after "because". */
@@ -29,13 +28,13 @@ export function refusalsOf<State>(
   model: Model<State>,
   operations: readonly Operation[],
   culprit: Operation,
-  limits: Limits,
+  share: Share,
 ): Refusal[] | undefined {
   const found = new Map<string, Refusal>();
   const relaxed = operations.map((one) => (one.id === culprit.id ? { ...one, call: wildcardCall } : one));
-  while (found.size <= MAX_REASONS && limits.budget.giveUp(0) === undefined) {
-    const { decision } = decideKey(subhistoryOf(withWildcard(model, culprit, found), relaxed), limits);
-    if (decision.validity === 'unknown') return undefined;
+  while (found.size <= MAX_REASONS) {
+    const decision = share.decide(subhistoryOf(withWildcard(model, culprit, found), relaxed));
+    if (decision === undefined || decision.validity === 'unknown') return undefined;
     if (decision.validity === 'invalid') return found.size === 0 ? undefined : [...found.values()];
     const order = Array.from(decision.order, (row) => operations[row] as Operation);
     const refusal = refusalIn(model, order, culprit);

@@ -2,16 +2,17 @@
 // with the earliest completion that leaves no order, starts as late as possible, and is minimal: no operation can be
 // removed.
 
-import { type Budget, withDeadline } from '../../checker.ts';
+import type { Budget } from '../../checker.ts';
 import type { RegisterShape } from '../../counterexample.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
-import type { Invalid, Limits, Start } from '../algorithm.ts';
+import type { Invalid, Start } from '../algorithm.ts';
 import { fromAnyState } from '../any-state.ts';
-import { algorithmsFor, decideKey } from '../portfolio.ts';
+import { algorithmsFor } from '../portfolio.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { directContradiction } from './direct-contradiction.ts';
 import { type Refusal, refusalsOf } from './refuted-answer.ts';
+import { Share } from './share.ts';
 import { prefix, removable, suffix } from './subhistories.ts';
 
 export interface Shrunk {
@@ -29,70 +30,70 @@ export interface Shrunk {
   readonly refusals?: readonly Refusal[];
 }
 
-/** Configuration limit of one check while shrinking. An undecided subset counts as linearizable. */
-const MAX_CONFIGURATIONS = 200_000;
+/** Configuration limit of one check while minimizing. An undecided subset counts as linearizable. */
+const MAX_CONFIGURATIONS = 100_000;
 /** A larger counterexample is explained by the reasons that refute the culprit's answer, if there are any. */
 const MAX_READABLE_OPERATIONS = 8;
-/** Limits each search for such reasons. A model that needs more has too many states for a few reasons to cover them. */
-const REFUSAL_CONFIGURATIONS_PER_OPERATION = 50;
-/** The time spent on shrinking before searching for refuting reasons. */
-const SHRINK_TIMEOUT_MS = 2000;
 /** The operations of a larger counterexample are not shown. */
 const MAX_LISTED_OPERATIONS = 64;
 /** In a shorter history, the first violation is located even if the time is up. */
 const LONG_HISTORY_OPERATIONS = 10_000;
 
-/** Whether the operations certainly have no order from `start`. */
-type IsInvalid = (operations: readonly Operation[], start: Start) => boolean;
-
-/**
- * Shrinks a subhistory that is not linearizable. Returns the intermediate result if the budget runs out.
- */
+/** Shrinks a subhistory that is not linearizable. Returns the intermediate result if the budget or its {@link Share} runs out. */
 export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, budget: Budget): Shrunk {
-  const { model } = subhistory;
-  // If the history was slow to decide, most of its subsets are just as slow.
-  const limits = { budget, configurations: MAX_CONFIGURATIONS + 2 * decision.configurations };
+  const { model, size } = subhistory;
+  const share = Share.after({ operations: size, configurations: decision.configurations }, budget);
   const operations = subhistory.operations();
   const direct = algorithmsFor(model).find((one) => one.isInvalidAt !== undefined && one.applies(subhistory));
-  const isInvalid = invalidityTest(model, limits);
-  if (
-    direct !== undefined &&
-    model.type?.removable !== undefined &&
-    model.move === undefined &&
-    operations.length >= LONG_HISTORY_OPERATIONS
-  ) {
+  const isBacklog = direct !== undefined && model.type?.hasBacklog === true;
+  if (isBacklog && size >= LONG_HISTORY_OPERATIONS) {
     // A prefix of a long backlog cannot be shrunk: its open operations may have taken any of the values that are left.
-    const reduced = withoutRemovable(model, operations, (subset) => isInvalid(subset, 'initial'), budget);
+    const reduced = withoutRemovable(model, operations, 'initial', share);
     if (reduced.length < LONG_HISTORY_OPERATIONS)
       return shrink(subhistoryOf(model, reduced), { validity: 'invalid', configurations: 0 }, budget);
   }
   const isInvalidAt = (end: number): boolean =>
-    (operations.length < LONG_HISTORY_OPERATIONS || budget.giveUp(0) === undefined) &&
-    (direct?.isInvalidAt?.(subhistory, end) ?? isInvalid(prefix(model, operations, end), 'initial'));
+    (size < LONG_HISTORY_OPERATIONS || budget.giveUp(0) === undefined) &&
+    (direct?.isInvalidAt?.(subhistory, end) ??
+      share.decide(subhistoryOf(model, prefix(model, operations, end)))?.validity === 'invalid');
   const end = earliestInvalidEnd(operations, isInvalidAt, decision);
   const culprit = operations.find(({ completedAt }) => completedAt === end) as Operation;
   const known = prefix(model, operations, end);
-  const contradiction = directContradiction(model, known, culprit);
+  const contradiction =
+    model.type?.contradiction?.(known, culprit) ?? directContradiction(model, known, culprit);
   if (contradiction !== undefined) return { ...contradiction, culprit };
 
-  if (known.length > MAX_LISTED_OPERATIONS && budget.giveUp(0) !== undefined)
-    return { operations: known, culprit, start: 'initial', shape: 'other', refusals: [] };
-  const timedLimits = { ...limits, budget: withDeadline(SHRINK_TIMEOUT_MS, budget) };
-  const minimized = minimize(model, known, { operations, culprit }, timedLimits);
+  const minimized: Shrunk = canBecomeShort(model, known, share)
+    ? minimize(model, known, { operations, culprit }, share.half())
+    : { operations: known, culprit, start: 'initial', shape: 'other' };
   if (minimized.operations.length <= MAX_READABLE_OPERATIONS) return minimized;
-  const configurations = REFUSAL_CONFIGURATIONS_PER_OPERATION * known.length + 2 * decision.configurations;
-  const refusals = refusalsOf(model, known, culprit, { budget, configurations });
+  const refusals = refusalsOf(model, known, culprit, share);
   if (refusals === undefined && minimized.operations.length <= MAX_LISTED_OPERATIONS) return minimized;
   return { ...minimized, refusals: refusals ?? [] };
 }
 
-export function invalidityTest<State>(model: Model<State>, limits: Limits): IsInvalid {
-  return (subset, start) => {
-    if (limits.budget.giveUp(0) !== undefined) return false;
-    const from = start === 'any' ? fromAnyState(model) : model;
-    if (from === undefined) return false;
-    return decideKey(subhistoryOf<unknown>(from, subset), limits).decision.validity === 'invalid';
-  };
+/** Whether there is a chance to get down to as few operations as are shown. */
+function canBecomeShort<State>(model: Model<State>, operations: readonly Operation[], share: Share): boolean {
+  if (operations.length <= MAX_LISTED_OPERATIONS) return true;
+  if (share.isUsedUp) return false;
+  if (fromAnyState(model) !== undefined) return true;
+  const removableIds = new Set(removable(model, operations).flatMap((ids) => [...ids]));
+  return operations.length - removableIds.size <= MAX_LISTED_OPERATIONS;
+}
+
+/** Whether the operations certainly have no order from `start`. */
+function isInvalid<State>(
+  model: Model<State>,
+  subset: readonly Operation[],
+  start: Start,
+  share: Share,
+): boolean {
+  const from = start === 'any' ? fromAnyState(model) : model;
+  if (from === undefined) return false;
+  return (
+    share.decide(subhistoryOf<unknown>(from, subset), MAX_CONFIGURATIONS + 8 * subset.length)?.validity ===
+    'invalid'
+  );
 }
 
 /**
@@ -126,24 +127,22 @@ function minimize<State>(
   model: Model<State>,
   known: readonly Operation[],
   recorded: { readonly operations: readonly Operation[]; readonly culprit: Operation },
-  limits: Limits,
+  share: Share,
 ): Shrunk {
-  const isInvalid = invalidityTest(model, limits);
-  const window = shortestInvalidSuffix(model, known, isInvalid, limits.budget);
+  const window = shortestInvalidSuffix(model, known, share);
   const start = window === undefined ? 'initial' : 'any';
-  const reduced = withoutRemovable(
-    model,
-    window ?? known,
-    (subset) => isInvalid(subset, start),
-    limits.budget,
-  );
+  const reduced = withoutRemovable(model, window ?? known, start, share);
   const ids = new Set(reduced.map(({ id }) => id));
   // A restored result only adds a constraint, so operations without an order still have none.
   const operations = recorded.operations.filter(({ id }) => ids.has(id));
   // The culprit may only have proved that another operation did not take effect. It can then have been removed.
   const end = operations.includes(recorded.culprit)
     ? recorded.culprit.completedAt
-    : earliestInvalidEnd(operations, (at) => isInvalid(prefix(model, operations, at), start), {});
+    : earliestInvalidEnd(
+        operations,
+        (at) => isInvalid(model, prefix(model, operations, at), start, share),
+        {},
+      );
   const culprit = operations.find(({ completedAt }) => completedAt === end) as Operation;
   return { operations, culprit, start, shape: 'other' };
 }
@@ -152,16 +151,20 @@ function minimize<State>(
 function shortestInvalidSuffix<State>(
   model: Model<State>,
   operations: readonly Operation[],
-  isInvalid: IsInvalid,
-  budget: Budget,
+  share: Share,
 ): readonly Operation[] | undefined {
   if (fromAnyState(model) === undefined) return undefined;
-  const starts = operations.map(({ invokedAt }) => invokedAt).sort((a, b) => b - a);
-  const from = (index: number): Operation[] => suffix(model, operations, starts[index] ?? 0);
-  const isInvalidFrom = (index: number): boolean =>
-    budget.giveUp(0) === undefined && isInvalid(from(index), 'any');
-  const found = from(firstTrue(starts.length - 1, isInvalidFrom));
-  return isInvalid(found, 'any') ? found : undefined;
+  let shortest: readonly Operation[] | undefined;
+  const isInvalidFrom = (index: number): boolean => {
+    if (share.isUsedUp) return false;
+    const window = suffix(model, operations, operations.at(-1 - index)?.invokedAt ?? 0);
+    if (!isInvalid(model, window, 'any', share)) return false;
+    shortest = window;
+    return true;
+  };
+  const first = firstTrue(operations.length - 1, isInvalidFrom);
+  if (shortest === undefined) isInvalidFrom(first);
+  return shortest;
 }
 
 /**
@@ -181,22 +184,22 @@ function firstTrue(last: number, test: (index: number) => boolean, guess = 0): n
   return high;
 }
 
-/** Removes operations, in large groups first, until no single one can be removed or time is up. */
+/** Removes operations, in large groups first, until no single one can be removed or the share is used up. */
 function withoutRemovable<State>(
   model: Model<State>,
   operations: readonly Operation[],
-  isInvalid: (subset: readonly Operation[]) => boolean,
-  budget: Budget,
+  start: Start,
+  share: Share,
 ): readonly Operation[] {
   let rest = operations;
   for (let size = Math.ceil(operations.length / 2), before = 0; size > 1 || rest.length !== before;) {
-    if (budget.giveUp(0) !== undefined) return rest;
+    if (share.isUsedUp) return rest;
     if (size === 1) before = rest.length;
     const units = removable(model, rest);
-    for (let i = 0; i < units.length && budget.giveUp(0) === undefined; i += size) {
+    for (let i = 0; i < units.length && !share.isUsedUp; i += size) {
       const removed = new Set(units.slice(i, i + size).flatMap((unit) => [...unit]));
       const fewer = rest.filter(({ id }) => !removed.has(id));
-      if (fewer.length < rest.length && isInvalid(fewer)) rest = fewer;
+      if (fewer.length < rest.length && isInvalid(model, fewer, start, share)) rest = fewer;
     }
     size = Math.ceil(size / 2);
   }

@@ -36,13 +36,19 @@ export function between<State>(
   start: number,
   end: number,
 ): Operation[] {
-  return operations.flatMap((operation) => {
+  const kept: Operation[] = [];
+  // A loop, because shrinking calls this dozens of times, and `flatMap` takes ten times as long.
+  for (const operation of operations) {
     const { invokedAt, completedAt } = operation;
-    if (completedAt < start || invokedAt > end) return [];
-    if (invokedAt >= start && completedAt <= end) return operation;
-    const { result, ...rest } = operation;
-    return model.isObserver(rest.call, result) ? [] : { ...rest, completedAt: Infinity };
-  });
+    if (completedAt < start || invokedAt > end) continue;
+    if (invokedAt >= start && completedAt <= end) kept.push(operation);
+    else if (!model.isObserver(operation.call, operation.result)) kept.push(withoutResult(operation));
+  }
+  return kept;
+}
+
+export function withoutResult({ result: _, ...invoked }: Operation): Operation {
+  return { ...invoked, completedAt: Infinity };
 }
 
 /**

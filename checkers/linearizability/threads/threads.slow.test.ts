@@ -40,7 +40,7 @@ describe.skipIf(!isCompiled)('worker threads', () => {
       tell({ validity, summary, threads: details.threads });`);
     expect(told).toEqual({
       validity: 'unknown',
-      summary: 'the search was interrupted',
+      summary: expect.stringContaining('the search was interrupted; an order exists'),
       threads: 1,
     });
   });
@@ -54,7 +54,7 @@ describe.skipIf(!isCompiled)('worker threads', () => {
     );
     expect(told).toEqual({
       validity: 'unknown',
-      summary: 'the search ran out of memory (32 MB allowed)',
+      summary: expect.stringContaining('the search ran out of memory (32 MB allowed); an order exists'),
     });
   });
 

@@ -37,7 +37,7 @@ export function counter(initial: Json = 0): Model<number> {
 }
 
 export function counterType(initial: Json = 0): ObjectType {
-  return { initial, explain: explainCounter };
+  return { initial, explain: explainCounter, readShapes: ['impossible-count', 'other'] };
 }
 
 function before(call: Call, { value, mismatch }: Result): Found<number> {

@@ -2,15 +2,16 @@
 
 import type { Call, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json, sameValue } from '../../json.ts';
-import { type Found, untilTold } from '../../linearizability/any-state.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
 import { explainList } from '../explain-collected-values.ts';
-import { growingOrder } from '../growing-order.ts';
+import { growingContradiction } from '../growing/contradiction.ts';
+import { growingOrder } from '../growing/growing-order.ts';
 import { Sequence, sequenceModel } from '../persistent-sequence.ts';
+import { registerKey } from '../register/register-model.ts';
 import { callsOfOneValue } from '../removable-together.ts';
 import { listAnswer } from '../set/elements-read.ts';
-import { allowedCalls } from '../unsupported-input.ts';
+import { allowedCalls, isEmpty } from '../unsupported-input.ts';
 
 const name = 'list';
 
@@ -26,7 +27,7 @@ export function list(initial?: Json): Model<Sequence> {
     refuses: allowedCalls(name, { append: 'a value', read: undefined }, undefined, { read: listAnswer }),
   });
   return withType(
-    { ...model, fromAnyState: () => untilTold(model, readingFrom(new Sequence())) },
+    { ...model, fromAnyState: () => withUnknownStart(model) },
     { ...listType(initial), source: { module: import.meta.url, make: list } },
   );
 }
@@ -37,15 +38,37 @@ export function listType(initial?: Json): ObjectType {
     monitors: [growingOrder('append-only-list', 'append')],
     explain: explainList,
     removable: callsOfOneValue,
+    ...(isEmpty(initial) && { contradiction: growingContradiction('append') }),
   };
 }
 
-/** A read determines the whole state. An append reveals nothing about the list before it. */
-function readingFrom(root: Sequence): (call: Call, result: Result) => Found<Sequence> {
-  return ({ f }, { value, mismatch }) => {
-    if (f !== 'read' || mismatch === true) return undefined;
-    const values = Array.isArray(value) ? (value as readonly Json[]) : [];
-    return { state: values.reduce<Sequence>((sequence, one) => sequence.with(one), root) };
+/** Until a read shows the whole list, only the values that were appended to its unknown start are known. */
+interface ListEnd {
+  readonly values: Sequence;
+  readonly isWhole: boolean;
+}
+
+function withUnknownStart({ keyed, describe, isObserver }: Model<Sequence>): Model<ListEnd> {
+  const empty = new Sequence();
+  return {
+    name,
+    keyed,
+    init: () => ({ values: empty, isWhole: false }),
+    step({ values, isWhole }, call, result) {
+      const seen = result?.value ?? [];
+      if (isWhole || call.f !== 'read' || result === undefined || result.mismatch === true) {
+        const next = step(values, call, result);
+        return next.ok ? legal({ values: next.state, isWhole }) : next;
+      }
+      if (!Array.isArray(seen) || !hasAll(seen, values))
+        return illegal(() => `it read ${canonicalJson(seen)} where the list ended with ${describe(values)}`);
+      return legal({ values: seen.reduce<Sequence>((start, one) => start.with(one), empty), isWhole: true });
+    },
+    key: ({ values, isWhole }) => 2 * values.number + Number(isWhole),
+    describe: ({ values, isWhole }) =>
+      isWhole ? describe(values) : `[${['…', ...values.values().map(canonicalJson)].join()}]`,
+    // A read determines the state, so the operations before it matter.
+    isObserver: (call, result) => result === undefined && isObserver(call, result),
   };
 }
 
@@ -53,8 +76,9 @@ function step(state: Sequence, call: Call, result: Result | undefined): Step<Seq
   if (result?.mismatch === true) return legal(state);
   if (call.f === 'append' && call.value !== undefined) return legal(state.with(call.value));
   if (result === undefined || holds(state, result.value ?? [])) return legal(state);
-  const returned = canonicalJson(result.value ?? []);
-  return illegal(() => `it read ${returned} where the list was ${canonicalJson(state.values())}`);
+  return illegal(
+    () => `it read ${canonicalJson(result.value ?? [])} where the list was ${canonicalJson(state.values())}`,
+  );
 }
 
 function holds(state: Sequence, seen: Json): boolean {
@@ -64,4 +88,10 @@ function holds(state: Sequence, seen: Json): boolean {
     if (!sameValue(at.last, seen[at.size - 1] as Json)) return false;
   }
   return true;
+}
+
+/** Their order is left out, because a proof of a wrong order is clearer with both appends. */
+function hasAll(seen: readonly Json[], appended: Sequence): boolean {
+  const keys = new Set(seen.map(registerKey));
+  return appended.values().every((value) => keys.has(registerKey(value)));
 }

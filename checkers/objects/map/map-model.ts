@@ -4,12 +4,13 @@ import type { Call, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json, sameValue } from '../../json.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
-import { emptyMap, entriesOf, put, type SortedMap, valueOf } from '../sorted-map.ts';
+import { PersistentMap } from '../persistent-map.ts';
+import { registerKey } from '../register/register-model.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
 import { type Members, memberName, membersOf } from './map-members.ts';
 
-/** A key whose value is null is absent. */
-type MapState = SortedMap<Json>;
+/** By key, the `registerKey` of its value, which is never null. */
+type MapState = PersistentMap<string | number>;
 
 const name = 'map';
 
@@ -21,13 +22,13 @@ const name = 'map';
 export function map(initial: Json = {}): Model<MapState> {
   const members = membersOf(initial);
   if (members === undefined) throw refuseInitial(name, initial, 'an object of keys and values');
-  const start = members.reduce<MapState>((after, [key, value]) => put(after, key, value), emptyMap());
+  const start = withMembers(PersistentMap.empty(), members);
   const model: Model<MapState> = {
     name,
     keyed: false,
     init: () => start,
     step,
-    key: (state) => describe(state),
+    key: (state) => state.number,
     describe,
     isObserver,
     parts: (call) => accessOf(call)?.keys ?? [],
@@ -52,10 +53,16 @@ export function mapType(initial: Json = {}): ObjectType {
 }
 
 function describe(state: MapState): string {
-  return `{${entriesOf(state)
-    .filter(([, value]) => value !== null)
-    .map(([key, value]) => `${JSON.stringify(key)}:${canonicalJson(value)}`)
-    .join(',')}}`;
+  const members = state.sortedEntries().map(([key, value]) => `${JSON.stringify(key)}:${value}`);
+  return `{${members.join(',')}}`;
+}
+
+function withMembers(state: MapState, members: Members): MapState {
+  return members.reduce((after, [key, value]) => after.with(key, storedForm(value)), state);
+}
+
+function storedForm(value: Json): string | number | undefined {
+  return value === null ? undefined : registerKey(value);
 }
 
 /** What a call reads, what it expects, and what it writes. */
@@ -86,8 +93,9 @@ function step(state: MapState, call: Call, result: Result | undefined): Step<Map
   const { keys, expected, written } = accessOf(call) ?? { keys: [], expected: [], written: [] };
   const isFailedCas = call.f === 'cas' && result?.mismatch === true;
   // A cas from null may create the key. Not every store allows that, so its failure proves nothing.
-  const absent = isFailedCas ? undefined : null;
-  const other = expected.find(([key, from]) => !sameValue(valueOf(state, key) ?? absent, from));
+  const other = expected.find(
+    ([key, from]) => state.get(key) !== storedForm(from) || (isFailedCas && from === null),
+  );
   if (result === undefined && (call.f === 'read' || other !== undefined)) return legal(state);
   if (isFailedCas && other === undefined)
     return illegal(() => `its cas failed although the map was ${describe(state)}, as expected`);
@@ -105,7 +113,7 @@ function step(state: MapState, call: Call, result: Result | undefined): Step<Map
     );
   }
   if (result?.mismatch === true) return legal(state);
-  return legal(written.reduce<MapState>((after, [key, value]) => put(after, key, value), state));
+  return legal(withMembers(state, written));
 }
 
 /** Whether `seen` has the current values of these keys, and no others. */
@@ -114,7 +122,7 @@ function holds(state: MapState, keys: readonly string[], seen: Json): boolean {
   const others = new Map(members);
   return (
     members?.every(([key]) => keys.includes(key)) === true &&
-    keys.every((key) => sameValue(valueOf(state, key) ?? null, others.get(key) ?? null))
+    keys.every((key) => state.get(key) === storedForm(others.get(key) ?? null))
   );
 }
 

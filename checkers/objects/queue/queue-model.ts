@@ -45,7 +45,7 @@ export function queueType(initial?: Json): ObjectType {
     initial,
     monitors: [uniqueQueue, sequentialOrder],
     explain: explainQueue,
-    ...(isEmpty(initial) ? { removable: putsAndTakesOfOneValue } : {}),
+    ...(isEmpty(initial) ? { removable: putsAndTakesOfOneValue, hasBacklog: true } : {}),
   };
 }
 

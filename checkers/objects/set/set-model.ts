@@ -4,15 +4,17 @@ import { illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
 import { readableJson } from '../../readable-json.ts';
 import { explainSet } from '../explain-collected-values.ts';
-import { growingOrder } from '../growing-order.ts';
+import { growingContradiction } from '../growing/contradiction.ts';
+import { growingOrder } from '../growing/growing-order.ts';
+import { PersistentMap } from '../persistent-map.ts';
+import { registerKey } from '../register/register-model.ts';
 import { callsOfOneValue } from '../removable-together.ts';
-import { drop, emptyMap, entriesOf, put, type SortedMap, valueOf } from '../sorted-map.ts';
 import { allowedCalls, initialArray, isEmpty } from '../unsupported-input.ts';
 import { elementsRead, listAnswer } from './elements-read.ts';
 
 interface SetState {
-  /** By the canonical text of an element, whether it is in the set. */
-  readonly known: SortedMap<boolean>;
+  /** By the `registerKey` of an element, whether it is in the set. */
+  readonly known: PersistentMap<boolean>;
   /** Whether any other elements are unknown. If not, they are not in the set, and `known` has only those that are. */
   readonly isPartial: boolean;
 }
@@ -25,13 +27,14 @@ const name = 'set';
  * value means the empty set). `initial` is a list of elements.
  */
 export function set(initial?: Json): Model<SetState> {
-  const start = setOf(initialArray(name, initial));
+  const empty = PersistentMap.empty<boolean>();
+  const start = withElements(empty, initialArray(name, initial));
   const model: Model<SetState> = {
     name,
     keyed: true,
     init: () => start,
     step,
-    key: describe,
+    key: ({ known, isPartial }) => 2 * known.number + Number(isPartial),
     describe,
     isObserver,
     parts: (call) => (call.f === 'read' ? undefined : [canonicalJson(call.value ?? null)]),
@@ -44,7 +47,7 @@ export function set(initial?: Json): Model<SetState> {
   };
   const fromAnyState = (): Model<SetState> => ({
     ...model,
-    init: () => ({ known: emptyMap(), isPartial: true }),
+    init: () => ({ known: empty, isPartial: true }),
     // A result can determine whether an element was in the set, so the operations before it matter.
     isObserver: (call, result) => result === undefined && isObserver(call, result),
   });
@@ -59,17 +62,20 @@ export function setType(initial?: Json): ObjectType {
     initial,
     monitors: [growingOrder('growing-set', 'add')],
     explain: explainSet,
-    ...(isEmpty(initial) ? { removable: callsOfOneValue } : {}),
+    ...(isEmpty(initial) ? { removable: callsOfOneValue, contradiction: growingContradiction('add') } : {}),
   };
 }
 
-function setOf(elements: readonly Json[]): SetState {
-  const names = [...new Set(elements.map(canonicalJson))].sort();
-  return { known: { names, values: names.map(() => true) }, isPartial: false };
+function withElements(known: SetState['known'], elements: readonly Json[]): SetState {
+  const all = elements.reduce<SetState['known']>(
+    (after, element) => after.with(registerKey(element), true),
+    known,
+  );
+  return { known: all, isPartial: false };
 }
 
 function describe({ known, isPartial }: SetState): string {
-  const texts = entriesOf(known).map(([text, isIn]) => (isIn ? text : `not ${text}`));
+  const texts = known.sortedEntries().map(([text, isIn]) => (isIn ? text : `not ${text}`));
   return `{${[...texts, ...(isPartial ? ['…'] : [])].join(', ')}}`;
 }
 
@@ -83,9 +89,9 @@ function step(state: SetState, { f, value }: Call, result: Result | undefined): 
       : legal(read);
   }
   const { known, isPartial } = state;
-  const text = canonicalJson(value ?? null);
+  const text = registerKey(value ?? null);
   // If the result does not show whether an unknown element was in the set, both cases lead to the same state.
-  const isIn = valueOf(known, text) ?? (isPartial && seen === (f !== 'add'));
+  const isIn = known.get(text) ?? (isPartial && seen === (f !== 'add'));
   const changes = isIn === (f === 'remove');
   const was = isIn ? 'was in it' : 'was not in it';
   if (f === 'contains' && result !== undefined && seen !== isIn)
@@ -93,25 +99,22 @@ function step(state: SetState, { f, value }: Call, result: Result | undefined): 
   if (f !== 'contains' && typeof seen === 'boolean' && seen !== changes)
     return illegal(() => `its ${f} returned ${textOf(seen)} where ${text} ${was}`);
   const isInAfter = f === 'contains' ? isIn : f === 'add';
-  if (valueOf(known, text) === (isInAfter || isPartial ? isInAfter : undefined)) return legal(state);
-  return legal({
-    known: isInAfter || isPartial ? put(known, text, isInAfter) : drop(known, text),
-    isPartial,
-  });
+  const after = known.with(text, isInAfter || isPartial ? isInAfter : undefined);
+  return legal(after === known ? state : { known: after, isPartial });
 }
 
 /** The set that was read; undefined if the state does not allow that. */
 function readFrom(state: SetState, seen: Json): SetState | undefined {
+  const { known, isPartial } = state;
   const elements = elementsRead(seen);
-  if (elements === undefined) return undefined;
-  const read = setOf(elements);
-  const { names } = read.known;
-  const isRight =
-    names.length === elements.length &&
-    (state.isPartial || names.length === state.known.names.length) &&
-    entriesOf(state.known).every(([text, isIn]) => isIn === (valueOf(read.known, text) !== undefined));
-  if (!isRight) return undefined;
-  return state.isPartial ? read : state;
+  if (elements === undefined || (!isPartial && elements.length !== known.size)) return undefined;
+  const keys = new Set(elements.map(registerKey));
+  if (keys.size !== elements.length) return undefined;
+  const entries = known.entries();
+  if (entries.some(([key, isIn]) => isIn !== keys.has(key))) return undefined;
+  if (!isPartial) return state;
+  const present = entries.reduce((after, [key, isIn]) => (isIn ? after : after.with(key, undefined)), known);
+  return withElements(present, elements);
 }
 
 function textOf(value: Json | undefined): string {

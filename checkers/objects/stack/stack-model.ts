@@ -36,7 +36,7 @@ export function stackType(initial?: Json): ObjectType {
     initial,
     monitors: [uniqueStack],
     explain: explainStack,
-    ...(isEmpty(initial) ? { removable: putsAndTakesOfOneValue } : {}),
+    ...(isEmpty(initial) ? { removable: putsAndTakesOfOneValue, hasBacklog: true } : {}),
   };
 }
 

@@ -1,19 +1,24 @@
-// A quick depth-first search for the order of a register whose values repeat. It places the operation that has to complete first, or
+// A quick depth-first search for an order. It places the operation that has to complete first, or
 // a change that makes it legal, and gives up as soon as that stops paying. It never refutes a history, and its order is verified like
 // any other, so a poor choice or a collision of hashes only costs time.
 
-import type { Algorithm } from './algorithm.ts';
-import { Effort } from './search/effort.ts';
-import { INITIAL, type Moves, NEVER, NONE } from './subhistory.ts';
+import type { Algorithm } from '../algorithm.ts';
+import { Effort } from '../search/effort.ts';
+import { NEVER, NONE } from '../subhistory.ts';
+import { type Guide, NOT_NOW, OTHER_CHANGE } from './guide.ts';
+import { ModelGuide } from './model-guide.ts';
+import { MoveGuide } from './move-guide.ts';
 
 export const guidedSearch: Algorithm = {
   name: 'guided-search',
-  applies: (subhistory) => subhistory.moves() !== undefined,
+  applies: () => true,
   decide(subhistory, { budget }) {
     const effort = new Effort(budget, Infinity);
     const decision = effort.decide(() => {
       effort.allocate(subhistory.size * BYTES_PER_ROW);
-      const order = new GuidedSearch(subhistory.moves() as Moves, effort).findOrder();
+      const moves = subhistory.moves();
+      const guide = moves === undefined ? new ModelGuide(subhistory) : new MoveGuide(moves);
+      const order = new GuidedSearch(guide, effort).findOrder();
       return order === undefined
         ? effort.undecided('limit')
         : { validity: 'valid', order, configurations: effort.configurations };
@@ -34,12 +39,10 @@ const MAX_CREDIT = 20_000;
 const MAX_CRASHED = 12;
 const MAX_DEAD_END_BITS = 14;
 
-/** Changes are tried in the order of their ranks: one of these preferences, plus a position in the history. */
-const NEEDS_THIS_STATE = 0;
-const LEAVES_WANTED_STATE = 2 ** 31;
-const OTHER_CHANGE = 2 * 2 ** 31;
-const CRASHED_LEAVES_WANTED_STATE = 3 * 2 ** 31;
-const OTHER_CRASHED = 4 * 2 ** 31;
+/** Changes are tried in the order of their ranks: the guide's preference times this, plus a position in the history. */
+const RANKS_PER_PREFERENCE = 2 ** 31;
+/** Added to the preference of a crashed operation. */
+const LAST_RESORT = OTHER_CHANGE + 1;
 const NOTHING_TRIED = -1;
 /** The rank of a legal observer. It changes nothing, so if it leads to a dead end, every other choice does too. */
 const ALL_TRIED = Infinity;
@@ -52,10 +55,9 @@ function makeColumns(size: number) {
     /** The rows of the crashed changes, and by row whether one is placed. */
     crashed: new Int32Array(size),
     isUsed: new Uint8Array(size),
-    /** By depth: the row, its rank, and the state before it. */
+    /** By depth: the row and its rank. */
     order: new Int32Array(size),
     ranks: new Float64Array(size),
-    states: new Int32Array(size),
   };
 }
 
@@ -64,7 +66,7 @@ const shortKeyColumns = makeColumns(4096);
 const deadEndHashes = new Int32Array(2 ** MAX_DEAD_END_BITS);
 
 class GuidedSearch {
-  readonly #moves: Moves;
+  readonly #guide: Guide;
   readonly #effort: Effort;
   readonly #columns: typeof shortKeyColumns;
   /** The sentinel of the ring. */
@@ -73,7 +75,8 @@ class GuidedSearch {
   /** The bits of a hash that are not needed for its slot among the dead ends. */
   readonly #hashShift: number;
   #depth = 0;
-  #state = INITIAL;
+  #deepest = 0;
+  #deepestDeadEnd = -1;
   #placedHash = 1;
   /** The number of crashed changes that were invoked before the furthest deadline so far. */
   #crashedBegun = 0;
@@ -83,10 +86,10 @@ class GuidedSearch {
   #choice = NONE;
   #rank = ALL_TRIED;
 
-  constructor(moves: Moves, effort: Effort) {
-    const { completed, leaves } = moves;
+  constructor(guide: Guide, effort: Effort) {
+    const { completed } = guide;
     const size = completed.length;
-    this.#moves = moves;
+    this.#guide = guide;
     this.#effort = effort;
     this.#head = size;
     this.#columns = size <= shortKeyColumns.order.length ? shortKeyColumns : makeColumns(size);
@@ -100,7 +103,7 @@ class GuidedSearch {
         next[last] = row;
         previous[row] = last;
         last = row;
-      } else if (leaves[row] !== NONE) crashed[this.#crashedCount++] = row;
+      } else if (guide.mayChange(row)) crashed[this.#crashedCount++] = row;
     }
     next[last] = size;
     previous[size] = last;
@@ -109,7 +112,6 @@ class GuidedSearch {
   findOrder(): Int32Array | undefined {
     const { next, order } = this.#columns;
     let credit = MIN_CREDIT;
-    let deepest = 0;
     let tried = NOTHING_TRIED;
     while (next[this.#head] !== this.#head) {
       this.#choose(tried);
@@ -118,18 +120,18 @@ class GuidedSearch {
         tried = this.#stepBack();
         continue;
       }
-      this.#place(this.#choice, this.#rank);
-      tried = NOTHING_TRIED;
-      if (this.#depth <= deepest) continue;
-      deepest = this.#depth;
+      tried = this.#place(this.#choice, this.#rank) ? NOTHING_TRIED : this.#rank;
+      if (this.#depth <= this.#deepest) continue;
+      this.#deepest = this.#depth;
       credit = Math.min(MAX_CREDIT, credit + CREDIT_PER_OPERATION);
     }
     return order.slice(0, this.#depth);
   }
 
-  /** Chooses the legal operation with the lowest rank after `tried`, if there is one. */
+  /** Chooses the operation with the lowest rank after `tried`, if there is one. */
   #choose(tried: number): void {
-    const { needs, leaves, invoked, completed } = this.#moves;
+    const guide = this.#guide;
+    const { invoked, completed } = guide;
     const { next } = this.#columns;
     const head = this.#head;
     this.#choice = NONE;
@@ -137,7 +139,7 @@ class GuidedSearch {
     if (tried === ALL_TRIED) return;
     let deadline = NEVER;
     for (let row = next[head]!; row !== head && invoked[row]! < deadline; row = next[row]!) {
-      if (leaves[row] === NONE && (needs[row] === this.#state || needs[row] === NONE)) {
+      if (tried === NOTHING_TRIED && guide.observes(row)) {
         this.#choice = row;
         return;
       }
@@ -145,55 +147,45 @@ class GuidedSearch {
       deadline = completed[row]!;
       this.#due = row;
     }
-    const hash = this.#hash();
-    if (deadEndHashes[hash >>> this.#hashShift] === hash) return;
-    this.#chooseChange(tried, deadline);
+    if (tried === NOTHING_TRIED && this.#isDeadEnd()) return;
+    for (let row = next[head]!; row !== head && invoked[row]! < deadline; row = next[row]!)
+      if (guide.mayChange(row)) this.#consider(row, 0, completed[row]!, tried);
     if (this.#choice === NONE) this.#chooseCrashed(tried, deadline);
   }
 
-  #chooseChange(tried: number, deadline: number): void {
-    const { needs, leaves, invoked, completed } = this.#moves;
-    const { next } = this.#columns;
-    const head = this.#head;
-    const wanted = needs[this.#due];
-    for (let row = next[head]!; row !== head && invoked[row]! < deadline; row = next[row]!) {
-      if (leaves[row] === NONE) continue;
-      if (needs[row] === this.#state) this.#consider(row, NEEDS_THIS_STATE + completed[row]!, tried);
-      else if (needs[row] === NONE) {
-        const preference = leaves[row] === wanted ? LEAVES_WANTED_STATE : OTHER_CHANGE;
-        this.#consider(row, preference + completed[row]!, tried);
-      }
-    }
+  #isDeadEnd(): boolean {
+    // No dead end is this deep, and a model's key may be costly.
+    if (this.#depth > this.#deepestDeadEnd) return false;
+    const hash = this.#hash();
+    return deadEndHashes[hash >>> this.#hashShift] === hash;
   }
 
   #chooseCrashed(tried: number, deadline: number): void {
-    const { needs, leaves, invoked } = this.#moves;
+    const { invoked } = this.#guide;
     const { crashed, isUsed } = this.#columns;
     while (this.#crashedBegun < this.#crashedCount && invoked[crashed[this.#crashedBegun]!]! < deadline)
       this.#crashedBegun++;
     for (let i = Math.max(0, this.#crashedBegun - MAX_CRASHED); i < this.#crashedBegun; i++) {
       const row = crashed[i]!;
-      if (isUsed[row] === 1 || invoked[row]! > deadline || leaves[row] === this.#state) continue;
-      if (needs[row] !== NONE && needs[row] !== this.#state) continue;
-      const preference = leaves[row] === needs[this.#due] ? CRASHED_LEAVES_WANTED_STATE : OTHER_CRASHED;
-      this.#consider(row, preference + row, tried);
+      if (isUsed[row] === 0 && invoked[row]! < deadline) this.#consider(row, LAST_RESORT, row, tried);
     }
   }
 
-  #consider(row: number, rank: number, tried: number): void {
-    if (rank <= tried || rank >= this.#rank) return;
+  #consider(row: number, penalty: number, position: number, tried: number): void {
+    const preference = this.#guide.preference(row, this.#due);
+    const rank = (preference + penalty) * RANKS_PER_PREFERENCE + position;
+    if (preference === NOT_NOW || rank <= tried || rank >= this.#rank) return;
     this.#choice = row;
     this.#rank = rank;
   }
 
-  #place(row: number, rank: number): void {
-    const { leaves, completed } = this.#moves;
-    const { next, previous, isUsed, order, ranks, states } = this.#columns;
+  #place(row: number, rank: number): boolean {
+    if (!this.#guide.place(row)) return false;
+    const { completed } = this.#guide;
+    const { next, previous, isUsed, order, ranks } = this.#columns;
     order[this.#depth] = row;
     ranks[this.#depth] = rank;
-    states[this.#depth] = this.#state;
     this.#depth++;
-    if (leaves[row] !== NONE) this.#state = leaves[row]!;
     this.#placedHash ^= scramble(row);
     if (completed[row] === NEVER) isUsed[row] = 1;
     else {
@@ -202,17 +194,19 @@ class GuidedSearch {
     }
     this.#effort.configurations++;
     this.#effort.spend(1);
+    return true;
   }
 
   /** Records a dead end, takes back the last operation and returns its rank. */
   #stepBack(): number {
-    const { next, previous, isUsed, order, ranks, states } = this.#columns;
+    const { next, previous, isUsed, order, ranks } = this.#columns;
     const hash = this.#hash();
     deadEndHashes[hash >>> this.#hashShift] = hash;
+    this.#deepestDeadEnd = Math.max(this.#deepestDeadEnd, this.#depth);
     const row = order[--this.#depth]!;
-    this.#state = states[this.#depth]!;
+    this.#guide.takeBack();
     this.#placedHash ^= scramble(row);
-    if (this.#moves.completed[row] === NEVER) isUsed[row] = 0;
+    if (this.#guide.completed[row] === NEVER) isUsed[row] = 0;
     else {
       next[previous[row]!] = row;
       previous[next[row]!] = row;
@@ -221,7 +215,7 @@ class GuidedSearch {
   }
 
   #hash(): number {
-    return this.#placedHash ^ scramble(this.#head + this.#state);
+    return this.#placedHash ^ scramble(this.#head + this.#guide.stateHash());
   }
 }
 

@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
-import { budget } from '../checker.ts';
-import { casRegister } from '../objects/register/cas-register-model.ts';
-import { sampleSize } from '../sample-size.fixture.ts';
+import { budget } from '../../checker.ts';
+import { completeModel } from '../../custom-model/complete-model.ts';
+import { casRegister } from '../../objects/register/cas-register-model.ts';
+import { sampleSize } from '../../sample-size.fixture.ts';
+import { subhistoryOf } from '../subhistory.ts';
+import { everyOrder } from '../testing/brute-force.fixture.ts';
+import { randomHistory } from '../testing/random-history.fixture.ts';
+import { failure, firstSeed } from '../testing/small-histories.fixture.ts';
+import { findOrderError } from '../verify.ts';
 import { guidedSearch } from './guided-search.ts';
-import { subhistoryOf } from './subhistory.ts';
-import { everyOrder } from './testing/brute-force.fixture.ts';
-import { randomHistory } from './testing/random-history.fixture.ts';
-import { failure, firstSeed } from './testing/small-histories.fixture.ts';
-import { findOrderError } from './verify.ts';
 
 const limits = { budget: budget({}) };
 const calls = { values: 3, writes: 0.3, cas: 0.25 };
@@ -40,6 +41,17 @@ it('finds the order of a long history of few clients', () => {
     casRegister(),
     randomHistory(1, { ...calls, operations: 5_000, processes: 5 }),
   );
+  const decision = guidedSearch.decide(subhistory, limits);
+  expect(
+    decision.validity === 'valid' ? findOrderError(subhistory, decision.order) : decision,
+  ).toBeUndefined();
+});
+
+it('finds the order of a long history with timeouts from the steps of a model alone', () => {
+  const register = casRegister();
+  const model = completeModel({ init: () => register.init(), step: (...args) => register.step(...args) });
+  const operations = randomHistory(1, { ...calls, operations: 2_000, processes: 4, crashed: 0.01 });
+  const subhistory = subhistoryOf(model, operations);
   const decision = guidedSearch.decide(subhistory, limits);
   expect(
     decision.validity === 'valid' ? findOrderError(subhistory, decision.order) : decision,
