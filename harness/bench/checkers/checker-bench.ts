@@ -1,162 +1,68 @@
-// Measures time and memory of the linearizability checker for histories of increasing length. Each row is measured in a
-// separate process after a warm-up. The output has the verdict, the algorithm and the times, and the same for a reference
-// checker if FAULTLINE_REFERENCE_CHECKER names a program (see reference-checker.ts).
-// Run it compiled:
-// node dist/harness/bench/checkers/checker-bench.js [FILTER …] [--from OPERATIONS] [--up-to OPERATIONS]
-// For example, `unique 5-clients stale --up-to 100000` measures the rows whose names have all these words. `load` measures how
-// long files take to read, and `commands` measures whole commands on the files of command-shapes.ts.
+// The command line of the checkers' benchmarks, which harness/bench/README.md describes.
 
-import { realpathSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { type BenchRow, rowNamed, rows } from './bench-rows.ts';
-import { commandShapes } from './command-shapes.ts';
+import { parseArgs } from 'node:util';
+import type { Cell } from './cell.ts';
 import { benchCommands } from './commands-bench.ts';
-import { benchFormats } from './formats-bench.ts';
-import { benchLoad } from './load-bench.ts';
-import { type Measures, measure, measureSeeds, RUNS, type SeedMeasures } from './measure.ts';
-import { megabytesOfCheck, megabytesOfLoad, returnMemoryEnv } from './memory-use.ts';
-import { comparison, Ratios, reference, runReference } from './reference-checker.ts';
-import { runInChild } from './run-in-child.ts';
+import { benchMatrix } from './matrix-bench.ts';
+import { matrixCells } from './matrix-cells.ts';
+import { referenceCells } from './reference-cells.ts';
+import { type BenchRun, prepareCell } from './run-cell.ts';
 
-/** The reference checker's time limit per history. */
-const REFERENCE_SECONDS = 60;
+const DEFAULT_MAX_OPERATIONS = 100_000;
+const usage =
+  'usage: npm run bench:checker -- matrix|commands [WORD…] [--seed N] [--from N] [--up-to N] [--write DIR]';
 
-function print(text: string): void {
-  process.stdout.write(`${text}\n`);
-}
-
-/** The slope of time against history length on a log-log scale. 1 is linear. */
-function exponent(points: readonly (readonly [length: number, ms: number])[]): number {
-  const logs = points.map(([length, ms]) => [Math.log(length), Math.log(ms)] as const);
-  const mean = (pick: 0 | 1): number => logs.reduce((sum, point) => sum + point[pick], 0) / logs.length;
-  const [x, y] = [mean(0), mean(1)];
-  const across = logs.reduce((sum, [a, b]) => sum + (a - x) * (b - y), 0);
-  return across / logs.reduce((sum, [a]) => sum + (a - x) ** 2, 0);
-}
-
-function line(operations: number, measures: Measures, megabytes: unknown): string {
-  const { verdict, algorithm, columnsMs, decideMs, verifyMs, checkMs, shown } = measures;
-  const speed = operations / decideMs / 1000;
-  return (
-    `  ${operations.toLocaleString('en-US').padStart(9)}  ${verdict} by ${algorithm}: ` +
-    `columns ${columnsMs.toFixed(1)} ms, decision ${decideMs.toFixed(1)} ms (${speed.toFixed(1)} M ops/s), ` +
-    `verification ${verifyMs.toFixed(1)} ms; whole check ${checkMs.toFixed(1)} ms, ${inMegabytes(megabytes)}` +
-    (shown === undefined ? '' : `, counterexample of ${shown} operations`)
-  );
-}
-
-/** Formats the results of `--memory` and `--load-memory`. */
-function inMegabytes(megabytes: unknown): string {
-  return typeof megabytes === 'number' ? `${megabytes.toFixed(0)} MB` : 'memory not measured';
-}
-
-function benchRow(program: string, { name, model, lengths, seeds }: BenchRow, ratios: Ratios): void {
-  print(name);
-  const points: [number, number][] = [];
-  let isReferenceLost = false;
-  const file = join(tmpdir(), `faultline-bench-${process.pid}.jsonl`);
-  for (const operations of lengths) {
-    if (seeds > 1) {
-      const measures = runInChild(program, ['--measure', name, String(operations)]) as SeedMeasures | string;
-      print(typeof measures === 'string' ? `  failed: ${measures}` : seedLine(operations, measures));
-      continue;
-    }
-    const rival = isReferenceLost ? undefined : reference;
-    const measured = ['--measure', name, String(operations), ...(rival === undefined ? [] : [file])];
-    const measures = runInChild(program, measured) as Measures | string;
-    if (typeof measures === 'string') {
-      print(`  ${operations}: failed: ${measures}`);
-      break;
-    }
-    print(
-      line(
-        operations,
-        measures,
-        runInChild(program, ['--memory', name, String(operations)], returnMemoryEnv),
-      ),
-    );
-    if (rival !== undefined) {
-      const other = runReference(rival, file, model, { seconds: REFERENCE_SECONDS, runs: RUNS });
-      print(`             ${comparison(other, measures.checkMs)}`);
-      if (other.ms !== undefined && other.verdict !== 'unknown' && isKeyed(name)) {
-        ratios.add(
-          `${operations.toLocaleString('en-US')} operations on multiple keys`,
-          other.ms,
-          measures.checkMs,
-        );
-      }
-      isReferenceLost = other.ms === undefined || other.verdict === 'unknown';
-    }
-    if (measures.verdict === 'unknown') break;
-    points.push([operations, measures.columnsMs + measures.decideMs + measures.verifyMs]);
-  }
-  rmSync(file, { force: true });
-  if (points.length > 1) print(`  time scales as n^${exponent(points).toFixed(2)}`);
-}
-
-function isKeyed(name: string): boolean {
-  return name.endsWith('-keys');
-}
-
-function seedLine(operations: number, measures: SeedMeasures): string {
-  const { histories, decided, soon, medianMs, longestMs, algorithms } = measures;
-  return (
-    `  ${operations.toLocaleString('en-US').padStart(9)}  ${decided} of ${histories} decided, ${soon} within 10 s, ` +
-    `median ${medianMs.toFixed(0)} ms, max ${longestMs.toFixed(0)} ms; by ${algorithms.join(', ')}`
-  );
-}
-
-async function bench(program: string, args: readonly string[]): Promise<void> {
-  const words: string[] = [];
-  let from = 0;
-  let upTo = Infinity;
-  for (let i = 0; i < args.length; i++) {
-    if (args[i] === '--from') from = Number(args[++i]);
-    else if (args[i] === '--up-to') upTo = Number(args[++i]);
-    else words.push(args[i] as string);
-  }
-  print(
-    `node ${process.version}; medians of ${RUNS} or more runs; each step is CPU time on one thread, the whole check is CPU time across all threads`,
-  );
-  const ratios = new Ratios();
-  const isAsked = (length: number): boolean => length >= from && length <= upTo;
-  const hasWords = (name: string): boolean => words.every((word) => name.split(' ').includes(word));
-  for (const row of rows) {
-    if (!hasWords(row.name)) continue;
-    benchRow(program, { ...row, lengths: row.lengths.filter(isAsked) }, ratios);
-  }
-  if (words.length === 0 || words.includes('load')) {
-    await benchLoad(
-      [10_000, 100_000, 1_000_000].filter(isAsked),
-      (path) => inMegabytes(runInChild(program, ['--load-memory', path], returnMemoryEnv)),
-      print,
-    );
-  }
-  if (words.includes('commands')) {
-    const shapes = commandShapes.filter(({ name }) => hasWords(`commands ${name}`));
-    await benchCommands(shapes, [100_000, 1_000_000].filter(isAsked), print);
-  }
-  if (words.includes('formats')) benchFormats(Math.min(upTo, 1_000_000), print);
-  // The summary is printed last.
-  for (const line of ratios.lines()) print(line);
-}
-
-/** Measurements that run in a child process, by command-line option. */
-const measurements: Readonly<Record<string, (...args: string[]) => Promise<unknown>>> = {
-  '--measure': async (name = '', operations = '', file) => {
-    const row = rowNamed(name);
-    return row.seeds > 1 ? measureSeeds(row, Number(operations)) : measure(name, Number(operations), file);
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seed: { type: 'string', default: '1' },
+    from: { type: 'string', default: '0' },
+    'up-to': { type: 'string' },
+    write: { type: 'string' },
   },
-  '--memory': async (name = '', operations = '') => megabytesOfCheck(name, Number(operations)),
-  '--load-memory': async (path = '') => megabytesOfLoad(path),
-};
+});
+const [benchmark, ...words] = positionals;
+const seed = Number(values.seed);
+const from = Number(values.from);
+const upTo = Number(values['up-to'] ?? Math.max(from, DEFAULT_MAX_OPERATIONS));
 
-const program = fileURLToPath(import.meta.url);
-if (process.argv[1] !== undefined && realpathSync(process.argv[1]) === program) {
-  const [first = '', ...args] = process.argv.slice(2);
-  const measurement = measurements[first];
-  if (measurement === undefined) await bench(program, process.argv.slice(2));
-  else print(JSON.stringify(await measurement(...args)));
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
 }
+
+function selected<Each extends Cell>(cells: readonly Each[]): Each[] {
+  const matching = cells
+    .filter(({ name }) => words.every((word) => name.split(' ').includes(word)))
+    .map((cell) => ({ ...cell, lengths: cell.lengths.filter((length) => length >= from && length <= upTo) }))
+    .filter(({ lengths }) => lengths.length > 0);
+  if (matching.length > 0) return matching;
+  throw new Error(
+    `no cell has these words and lengths; the cells are:\n${cells.map(({ name }) => name).join('\n')}`,
+  );
+}
+
+function writeCells(cells: readonly Cell[], directory: string): void {
+  for (const cell of cells) {
+    for (const operations of cell.lengths) {
+      const prepared = prepareCell(cell, operations, { seed, directory });
+      print(`${join(prepared.directory, cell.file)} ${JSON.stringify(cell.check)}`);
+    }
+  }
+}
+
+function measure(): boolean {
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'faultline-bench-'));
+  const run: BenchRun = { seed, directory: directory.path, print };
+  print(`node ${process.version}, seed ${seed}; CPU time and peak memory of whole processes`);
+  return benchmark === 'matrix'
+    ? benchMatrix(selected(matrixCells), run)
+    : benchCommands(selected(referenceCells), run);
+}
+
+if ((benchmark !== 'matrix' && benchmark !== 'commands') || !Number.isInteger(seed)) throw new Error(usage);
+if (values.write !== undefined)
+  writeCells(selected(benchmark === 'matrix' ? matrixCells : referenceCells), values.write);
+else if (!measure()) process.exitCode = 1;
