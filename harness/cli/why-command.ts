@@ -25,6 +25,7 @@ import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
 import { otherArchitecture } from '../campaigns/simulation/other-architecture.ts';
 import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
 import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.ts';
+import type { NotReproduced, SearchOptions } from '../campaigns/why/exact/search-exact-run.ts';
 import { violationSentence, violationSteps } from '../campaigns/why/finding-of-run.ts';
 import { explainInexactRun } from '../campaigns/why/inexact/explain-inexact-run.ts';
 import { failureRateText } from '../campaigns/why/inexact/failure-rate.ts';
@@ -70,6 +71,11 @@ interface Question extends OriginalRun {
   readonly run: FocusedRun;
   readonly status: StatusLine;
   readonly suggestNext: (directory: string, signature?: string) => Promise<string>;
+}
+
+interface ShownRun extends MinimalRun {
+  readonly shown: readonly Paragraph[];
+  readonly hasEndedEarly: boolean;
 }
 
 export async function whyCommand(args: Arguments): Promise<number> {
@@ -132,11 +138,12 @@ async function minimize(given: Arguments): Promise<WhyResult> {
       status.print(
         `The run cannot be replayed exactly: ${singleLine(whyInexact)}. Its faults are injected again.`,
       );
-    const options = { config, plan, rerunner, onStep, keepsWorkload: args.bisect === true };
-    const explained = await explainRun(run, options);
+    const isWarm = run.mayNotRepeat !== true;
+    const options = { config, plan, rerunner, onStep, keepsWorkload: args.bisect === true, isWarm };
+    const explained = await explainWithEvidence(run, options, { search: signal, evidence });
     if (explained.outcome === 'explained') {
-      const notes = minimalRunNotes(explained, run, signal.aborted);
-      const shown = await collectParagraphs(explained, evidence);
+      const { shown, hasEndedEarly } = explained;
+      const notes = minimalRunNotes(explained, run, hasEndedEarly);
       if (args.bisect) notes.push(await bisectRun(explained, options));
       await printMinimized(question, explained.directory, { ...explained.cause, notes, evidence: shown });
       return minimizedResult(explained.sentence, explained.directory);
@@ -161,6 +168,26 @@ async function minimize(given: Arguments): Promise<WhyResult> {
   const repeat = isExact ? undefined : await prepareRepeat(answer.smallest, join(directory, 'smallest'));
   await printMinimized(question, answer.directory, { ...answer.cause, notes, evidence: shown }, repeat);
   return minimizedResult(answer.sentence, answer.directory);
+}
+
+/** The evidence takes one core, so the result is confirmed meanwhile. */
+async function explainWithEvidence(
+  run: FocusedRun,
+  options: SearchOptions,
+  signals: Readonly<Record<'search' | 'evidence', AbortSignal>>,
+): Promise<ShownRun | NotReproduced> {
+  const { rerunner, onStep } = options;
+  const explained = await explainRun(run, options);
+  if (explained.outcome !== 'explained') return explained;
+  const hasEndedEarly = signals.search.aborted;
+  const [shown, isConfirmed] = await Promise.all([
+    collectParagraphs(explained, signals.evidence),
+    rerunner.repeatsCold(explained.directory, signals.evidence),
+  ]);
+  if (isConfirmed) return { ...explained, shown, hasEndedEarly };
+  onStep('a rerun differed with a new controller, so the search starts again without reusing one');
+  await rerunner.reset();
+  return explainWithEvidence(run, { ...options, isWarm: false }, signals);
 }
 
 /** Stopping a run, collecting the evidence and writing the reports take time too, so the search and the evidence end before the budget does. */

@@ -6,7 +6,7 @@ import { singleLine } from '../../../reports/text/safe-text.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { reproduces, type ViolationName } from '../runner/attempt.ts';
 import { occurredAt, type RunViolation, violationsIn } from '../runner/run-violation.ts';
-import type { Rerun } from './rerunner.ts';
+import type { Rerun } from './execute-rerun.ts';
 
 /** The reruns without any fault that did not have the violation. */
 export interface FaultFreeReruns {

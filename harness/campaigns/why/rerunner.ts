@@ -1,30 +1,18 @@
-// Runs variations of a test, and measures their cost in trials: multiples of the CPU time of the longest one,
-// which is at most the original's.
+// Runs variations of a test, and measures their cost in trials: multiples of the cost of the longest one, which is at most
+// the original's.
 
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { shortened, singleLine } from '../../../reports/text/safe-text.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
-import { traitsOf } from '../../core/environment-traits.ts';
-import { EnvironmentError } from '../../core/errors.ts';
-import { exitCodes } from '../../core/exit-codes.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
+import { jobsForAllCores } from '../../core/workers/job-count.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
-import { faultFileText } from '../../plan/faults/recorded-faults.ts';
-import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
-import type { TestRun } from '../../run-directory/finished-run.ts';
-import { readCheckedRun } from '../runner/read-checked-run.ts';
+import { stopWarmSimulators } from '../../simulator/warm-simulators.ts';
 import { TestRunner } from '../runner/test-runner.ts';
-import { simulateStore } from '../simulation/simulate-store.ts';
-import { replayedFaultsFile } from '../simulation/store-of-run.ts';
-
-export type Rerun =
-  | { readonly outcome: 'violation'; readonly directory: string; readonly run: TestRun }
-  | { readonly outcome: 'no violation'; readonly directory?: string }
-  | { readonly outcome: 'canceled' }
-  | { readonly outcome: 'error'; readonly reason: string };
+import { type Execution, executeRerun, type Rerun, saveRecording, type Variation } from './execute-rerun.ts';
+import { RunsAhead } from './runs-ahead.ts';
 
 export interface RerunnerOptions {
   /** Each run gets a subdirectory. */
@@ -35,24 +23,40 @@ export interface RerunnerOptions {
   readonly deadline: number;
 }
 
-interface RunOptions {
+interface RunOptions extends Pick<Variation, 'script'> {
   /** Keeps the directory even if the run has no violation. */
   readonly isKept?: boolean;
-  readonly script?: FaultRecording | undefined;
   /** Cancels only this run. */
   readonly cancel?: AbortSignal;
+  /** A simulated store may reuse a controller. The caller must then confirm its result with `repeatsCold`. */
+  readonly isWarm?: boolean;
+  /** The runs that are likely to follow. For a simulated store they start now, and count only once they are asked for. */
+  readonly upcoming?: ((count: number) => Promise<readonly Variation[]>) | undefined;
+}
+
+interface WarmRun extends Variation {
+  readonly name: string;
+  readonly calls: number;
+  readonly courseHash: string;
 }
 
 /** Limits the number of runs if they cost almost nothing. */
 const minTrialsPerRun = 0.2;
+/** The further ahead a run is, the less likely the search is to ask for it. */
+const maxRunsAhead = 3;
 
 export class Rerunner implements AsyncDisposable {
   runs = 0;
   /** The runs that were not canceled. */
   finishedRuns = 0;
   readonly #options: RerunnerOptions;
+  readonly #isSimulatedStore: boolean;
   readonly #runner = new TestRunner();
-  readonly #startCost = costMs();
+  readonly #ahead = new RunsAhead<Execution>();
+  /** The runs whose controller had made other runs before. */
+  #warmRuns: WarmRun[] = [];
+  #systemCalls = 0;
+  #startCost: number;
   #trialCost: number | undefined;
   /** The cost in trials and the duration of a recent run. */
   #recent = { trials: 1, ms: 0 };
@@ -61,46 +65,77 @@ export class Rerunner implements AsyncDisposable {
 
   constructor(options: RerunnerOptions) {
     this.#options = options;
+    this.#isSimulatedStore = options.plan.environment.simulatesController === true;
+    this.#startCost = this.#cost();
   }
 
   /** The cost of all runs so far. */
   get trials(): number {
-    const measured = this.#trialCost === undefined ? 0 : (costMs() - this.#startCost) / this.#trialCost;
+    const measured = this.#trialCost === undefined ? 0 : (this.#cost() - this.#startCost) / this.#trialCost;
     return Math.max(measured, this.runs * minTrialsPerRun);
   }
 
   /** How many more runs fit into this total number of trials, and into the time budget. */
   runsLeft(maxTrials: number): number {
-    const { plan, signal, deadline } = this.#options;
+    const { signal, deadline } = this.#options;
     if (signal.aborted) return 0;
-    const byCpu = (maxTrials - this.trials) / Math.max(minTrialsPerRun, this.#recent.trials);
+    const byCost = (maxTrials - this.trials) / Math.max(minTrialsPerRun, this.#recent.trials);
     // Time is left for the report, and for the two replays that collect a store's evidence.
-    const reserved = plan.environment.simulatesController === true ? 3 : 1;
-    return Math.min(byCpu, (deadline - performance.now()) / this.#recent.ms - reserved);
+    const reserved = this.#isSimulatedStore ? 3 : 1;
+    return Math.min(byCost, (deadline - performance.now()) / this.#recent.ms - reserved);
   }
 
-  async run(config: SavedConfig, { isKept = false, script, cancel }: RunOptions = {}): Promise<Rerun> {
-    const signal = cancel ? AbortSignal.any([this.#options.signal, cancel]) : this.#options.signal;
+  async run(config: SavedConfig, options: RunOptions = {}): Promise<Rerun> {
+    const { isKept = false, script, cancel } = options;
+    const signal = this.#signalWith(cancel);
     if (signal.aborted) return { outcome: 'canceled' };
-    const name = `run-${++this.runs}`;
-    const [cost, began, runs] = [costMs(), performance.now(), this.runs];
+    const [number, cost] = [++this.runs, this.#cost()];
+    const name = runName(number);
     const others = this.#active++;
-    try {
-      const rerun = await (script
-        ? this.#executeScript(config, name, script, signal)
-        : this.#execute(config, name, signal));
-      if (rerun.outcome === 'no violation' && !isKept) await this.#remove(name);
-      if (rerun.outcome !== 'violation' && signal.aborted) return { outcome: 'canceled' };
-      this.finishedRuns++;
-      return rerun;
-    } finally {
-      this.#active--;
-      const used = Math.max(1, costMs() - cost);
-      if (others === 0 && runs === this.runs) {
-        this.#trialCost = Math.max(this.#trialCost ?? 0, used);
-        this.#recent = { trials: used / this.#trialCost, ms: performance.now() - began };
-      }
+    const { rerun, elapsedMs, facts, wasWarm } = await this.#takeOrExecute(
+      number,
+      { config, script },
+      options,
+    ).finally(() => this.#active--);
+    this.#systemCalls += facts?.calls ?? 0;
+    if (others === 0 && number === this.runs) {
+      const used = Math.max(1, this.#cost() - cost);
+      this.#trialCost = Math.max(this.#trialCost ?? 0, used);
+      this.#recent = { trials: used / this.#trialCost, ms: elapsedMs };
     }
+    if (rerun.outcome === 'no violation' && !isKept) await this.#remove(name);
+    if (rerun.outcome !== 'violation' && signal.aborted) return { outcome: 'canceled' };
+    if (wasWarm === true && facts?.signaled === false)
+      this.#warmRuns.push({ config, script, name, calls: facts.calls, courseHash: facts.courseHash });
+    this.finishedRuns++;
+    return rerun;
+  }
+
+  /**
+   * An adapter can keep state between the runs of a reused controller, so one such run is repeated with a new controller: the one in
+   * `directory`, or else the cheapest. Resolves to false if the two differ.
+   */
+  async repeatsCold(directory: string, signal: AbortSignal): Promise<boolean> {
+    await stopWarmSimulators();
+    const warm =
+      this.#warmRuns.find(({ name }) => name === this.#nameOf(directory)) ??
+      this.#warmRuns.toSorted((a, b) => a.calls - b.calls)[0];
+    if (warm === undefined || signal.aborted) return true;
+    const name = `${warm.name}-cold`;
+    const { facts } = await this.#execute(name, warm, false, signal);
+    await this.#remove(name);
+    return signal.aborted || facts?.courseHash === warm.courseHash;
+  }
+
+  /** Deletes all runs, and forgets their cost. */
+  async reset(): Promise<void> {
+    await this.discardAllBut(this.#options.directory);
+    this.runs = 0;
+    this.finishedRuns = 0;
+    this.#warmRuns = [];
+    this.#startCost = this.#cost();
+    this.#trialCost = undefined;
+    this.#recent = { ...this.#recent, trials: 1 };
   }
 
   /** Resolves to a file for `--faults`, which several runs can share. */
@@ -114,12 +149,59 @@ export class Rerunner implements AsyncDisposable {
   }
 
   async discardAllBut(directory: string): Promise<void> {
+    await this.#ahead.discard();
     for (const name of await readdir(this.#options.directory))
       if (name !== this.#nameOf(directory)) await this.#remove(name);
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.#runner[Symbol.asyncDispose]();
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#ahead.discard();
+    await stopWarmSimulators();
+    await this.#runner[Symbol.asyncDispose]();
+  }
+
+  /** A run that was started ahead has the name that it would have had anyway, so nothing depends on the number of cores. */
+  async #takeOrExecute(number: number, variation: Variation, options: RunOptions): Promise<Execution> {
+    const { isWarm = false, upcoming, cancel } = options;
+    const keyOf = (name: string, { config, script }: Variation): string =>
+      JSON.stringify([name, config, script]);
+    const taken = await this.#ahead.take(keyOf(runName(number), variation));
+    if (taken !== undefined) return taken;
+    const idleCores = this.#isSimulatedStore ? Math.min(jobsForAllCores() - 1, maxRunsAhead) : 0;
+    const following = idleCores > 0 && upcoming !== undefined ? await upcoming(idleCores) : [];
+    const execution = this.#execute(runName(number), variation, isWarm, this.#signalWith(cancel));
+    for (const [index, next] of following.entries()) {
+      const name = runName(number + 1 + index);
+      this.#ahead.start(
+        keyOf(name, next),
+        (unwanted) => this.#execute(name, next, isWarm, this.#signalWith(unwanted)),
+        () => this.#remove(name),
+      );
+    }
+    return execution;
+  }
+
+  #execute(
+    name: string,
+    { config, script }: Variation,
+    isWarm: boolean,
+    signal: AbortSignal,
+  ): Promise<Execution> {
+    const { directory: out, plan } = this.#options;
+    return executeRerun({ config, script, plan, runner: this.#runner, out, name, isWarm, signal });
+  }
+
+  #signalWith(cancel: AbortSignal | undefined): AbortSignal {
+    return cancel ? AbortSignal.any([this.#options.signal, cancel]) : this.#options.signal;
+  }
+
+  /**
+   * A simulated store's cost is its system calls, which do not depend on the machine. Otherwise it is the CPU time of this process
+   * and its children, or the elapsed time where there is no /proc.
+   */
+  #cost(): number {
+    if (this.#isSimulatedStore) return this.#systemCalls;
+    return existsSync('/proc/self/stat') ? treeCpuMs(process.pid) : performance.now();
   }
 
   #nameOf(directory: string): string {
@@ -129,84 +211,8 @@ export class Rerunner implements AsyncDisposable {
   #remove(name: string): Promise<void> {
     return rm(join(this.#options.directory, name), { recursive: true, force: true });
   }
-
-  async #executeScript(
-    config: SavedConfig,
-    name: string,
-    script: FaultRecording,
-    signal: AbortSignal,
-  ): Promise<Rerun> {
-    const faults = await saveRecording(join(this.#options.directory, name), script);
-    const rerun = await this.#execute({ ...config, faults }, name, signal);
-    // With its own copy, the run still replays after it has been moved.
-    if (rerun.outcome === 'violation') await copyFile(faults, join(rerun.directory, replayedFaultsFile));
-    return rerun;
-  }
-
-  async #execute(config: SavedConfig, name: string, signal: AbortSignal): Promise<Rerun> {
-    const { directory: out, plan } = this.#options;
-    const { summary, environment } = plan;
-    if (environment.simulatesController !== true) {
-      const test = {
-        name,
-        system: summary.system.name,
-        environment: environment.name,
-        words: toConfirmedArgv(config),
-      };
-      const { conclusion, sentence, folder } = await this.#runner.run(test, out, signal);
-      if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
-      if (conclusion !== 'violation' || folder === undefined) return { outcome: 'no violation' };
-      // An interrupted run does not replay. In real time no run does, so its violation still counts.
-      if (signal.aborted && traitsOf(environment.name).isDeterministic) return { outcome: 'canceled' };
-      return readRerun(join(out, folder));
-    }
-    // Without a worker process or reports, a run costs little more than a fuzz trial.
-    let lastLine = 'the simulator recorded nothing';
-    try {
-      const { folder, exitCode } = await simulateStore({
-        plan: { name, seed: summary.seed, config },
-        out,
-        directory: process.cwd(),
-        signal,
-        onLine: (text) => {
-          lastLine = text;
-        },
-      });
-      if (folder === undefined) return { outcome: 'error', reason: lastLine };
-      if (exitCode === exitCodes.valid) return { outcome: 'no violation', directory: folder };
-      if (signal.aborted) return { outcome: 'canceled' };
-      return await readRerun(join(out, relative(out, folder)));
-    } catch (error) {
-      if (error instanceof EnvironmentError) return { outcome: 'error', reason: error.message };
-      throw error;
-    }
-  }
 }
 
-async function readRerun(directory: string): Promise<Rerun> {
-  const run = await readCheckedRun(directory, { isOwnRun: true });
-  const { conclusion, sentence } = run.verdict;
-  if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
-  return conclusion === 'violation'
-    ? { outcome: 'violation', directory, run }
-    : { outcome: 'no violation', directory };
-}
-
-/** Resolves to the file for `--faults`. */
-export async function saveRecording(directory: string, recording: FaultRecording): Promise<string> {
-  const file = join(directory, 'faults.json');
-  await mkdir(directory, { recursive: true });
-  await writeFile(file, faultFileText(recording));
-  return file;
-}
-
-/** For a rerun that lacks the wanted violation. */
-export function outcomeText(rerun: Rerun): string {
-  if (rerun.outcome === 'error') return shortened(singleLine(rerun.reason), 160);
-  return rerun.outcome === 'violation' ? 'only another violation' : 'no violation';
-}
-
-/** The CPU time of this process and its children, or the elapsed time where there is no /proc. */
-function costMs(): number {
-  return existsSync('/proc/self/stat') ? treeCpuMs(process.pid) : performance.now();
+function runName(number: number): string {
+  return `run-${number}`;
 }

@@ -10,20 +10,21 @@ import { reproduces } from '../../runner/attempt.ts';
 import { violationsIn } from '../../runner/run-violation.ts';
 import { defaultJobs } from '../../runner/test-runner.ts';
 import { hasSavedCalls } from '../../simulation/saved-calls.ts';
-import { outcomeText } from '../rerunner.ts';
+import { outcomeText } from '../execute-rerun.ts';
 import { writeReportsOf } from '../save-cause.ts';
 import { configOf, pinnedConfig } from '../schedule.ts';
-import type { ExplainOptions, MinimalRun } from './explain-run.ts';
+import type { MinimalRun } from './explain-run.ts';
 import { sampleReruns } from './sample-reruns.ts';
+import type { SearchOptions } from './search-exact-run.ts';
 import { windowEvents } from './window-events.ts';
 
-/** The CPU time of the bisection, in trials. */
+/** The cost of the bisection, in trials. */
 const maxTrials = 40;
 /** Errors in a row after which no more reruns are sampled. */
 const maxErrors = 3;
 
 /** Resolves to the result in words. */
-export async function bisectRun(minimal: MinimalRun, options: ExplainOptions): Promise<string> {
+export async function bisectRun(minimal: MinimalRun, options: SearchOptions): Promise<string> {
   const { directory, run } = minimal;
   const reruns = await findPointOfNoReturn(minimal, options);
   await options.rerunner.discardAllBut(directory);
@@ -40,7 +41,7 @@ export async function bisectRun(minimal: MinimalRun, options: ExplainOptions): P
 
 function findPointOfNoReturn(
   { schedule, run: { history }, violation, fromMs }: MinimalRun,
-  { config, plan, rerunner, onStep }: ExplainOptions,
+  { config, plan, rerunner, onStep }: SearchOptions,
 ): Promise<Reruns> {
   const culpritMs = violation.counterexample && history.time(violation.counterexample.culprit) / nanosPerMs;
   const pinned = pinnedConfig(config, plan);

@@ -10,8 +10,9 @@ import { toConfirmedArgv } from '../../../plan/flags/config-command.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { seedOfRound } from '../../gate/repeated-test.ts';
 import { defaultJobs } from '../../runner/test-runner.ts';
+import { outcomeText, type Rerun, saveRecording } from '../execute-rerun.ts';
 import type { Failure } from '../minimize-run.ts';
-import { outcomeText, type Rerun, type Rerunner, saveRecording } from '../rerunner.ts';
+import type { Rerunner } from '../rerunner.ts';
 import { sizeOf } from '../run-size.ts';
 import type { Schedule } from '../schedule.ts';
 
