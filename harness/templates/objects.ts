@@ -59,9 +59,11 @@ export function exampleNode(object: FirstObjectName): string {
   return `// The example node: a toy store, so that the adapter runs as it is. Delete this
 // file once the adapter starts your own system.
 import { openSync, readFileSync, truncateSync, writeSync } from 'node:fs';
-import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+
+// An import would also load \`fetch\`, which slows down each of the many restarts.
+const http = process.getBuiltinModule('node:http');
 
 // The primary holds all data and gets no third argument. Other nodes forward to it.
 const [listen, dataDirectory, primary] = process.argv.slice(2);
@@ -91,6 +93,13 @@ for (const entry of bytes.toString('utf8', 0, end).split('\\n')) {
 
 let isPrimaryReachable = true;
 
+async function askPrimary(method, body, signal) {
+  const reply = await new Promise((resolve, reject) => {
+    http.request(\`http://\${primary}\`, { method, signal }, resolve).on('error', reject).end(body);
+  });
+  return [reply.statusCode, await text(reply)];
+}
+
 async function handle(request) {
   const body = await text(request);
   if (request.method === 'GET') return [200, 'pong'];
@@ -100,12 +109,11 @@ async function handle(request) {
   }
   // The request is not forwarded, so this failure is definite.
   if (!isPrimaryReachable) return [503, 'the primary is unreachable'];
-  const reply = await fetch(\`http://\${primary}\`, { method: 'POST', body });
-  return [reply.status, await reply.text()];
+  return askPrimary('POST', body);
 }
 
 const [host, port] = listen.split(':');
-createServer(async (request, response) => {
+http.createServer(async (request, response) => {
   // After any other error, the operation may or may not have taken effect.
   const [status, body] = await handle(request).catch((error) => [500, String(error)]);
   response.writeHead(status).end(body);
@@ -113,8 +121,8 @@ createServer(async (request, response) => {
 
 while (primary) {
   await sleep(250);
-  const ping = fetch(\`http://\${primary}\`, { signal: AbortSignal.timeout(500) });
-  isPrimaryReachable = await ping.then((reply) => reply.text()).then(Boolean, () => false);
+  const ping = askPrimary('GET', '', AbortSignal.timeout(500));
+  isPrimaryReachable = await ping.then(() => true, () => false);
 }
 `;
 }
