@@ -72,6 +72,8 @@ export function parseJson(text: string): Json | undefined {
 export function sameValue(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true;
   if (!isComposite(a) || !isComposite(b)) return false;
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, at) => sameValue(item, b[at]));
   return canonicalJson(a) === canonicalJson(b);
 }
 

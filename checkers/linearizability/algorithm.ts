@@ -12,6 +12,11 @@ export interface Limits {
    * @internal
    */
   readonly configurationsPerEvent?: number;
+  /**
+   * Where an earlier algorithm gave up; see {@link Undecided.reached}.
+   * @internal
+   */
+  readonly stuckAt?: number | undefined;
 }
 
 export interface Algorithm {

@@ -5,8 +5,9 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Budget } from '../checker.ts';
 import { type ModelGuard, stuckModelText } from '../custom-model/model-guard.ts';
-import type { Decision, Limits } from './algorithm.ts';
+import type { Limits } from './algorithm.ts';
 import { checkSubhistory, type SubhistoryResult } from './check-subhistory.ts';
+import { withReached } from './portfolio.ts';
 import { generalSearch } from './search/general-search.ts';
 import type { Subhistory } from './subhistory.ts';
 import type { KeyVerdict } from './summary.ts';
@@ -130,12 +131,6 @@ export class KeyQueue<State> {
       return `${this.algorithm} alone cannot decide`;
     return this.#allowance > 0 ? undefined : cutShortText;
   }
-}
-
-/** A turn that the budget ends may get less far than the one before. */
-function withReached(decision: Decision, earlier: number | undefined): Decision {
-  if (decision.validity !== 'unknown' || earlier === undefined) return decision;
-  return { ...decision, reached: Math.max(earlier, decision.reached ?? 0) };
 }
 
 /**

@@ -1,7 +1,7 @@
 // The algorithms that check a subhistory, the cheapest first. `check` selects one and verifies its order.
 
 import type { Model } from '../model.ts';
-import type { Algorithm, KeyDecision, Limits, Undecided } from './algorithm.ts';
+import type { Algorithm, Decision, KeyDecision, Limits, Undecided } from './algorithm.ts';
 import { guidedSearch } from './guided/guided-search.ts';
 import { generalSearch } from './search/general-search.ts';
 import { type Subhistory, subhistoryOf } from './subhistory.ts';
@@ -43,7 +43,11 @@ export function decideKey<State>(
   let keyResult: KeyDecision | undefined;
   for (const algorithm of algorithms) {
     if (!algorithm.applies(subhistory)) continue;
-    const decision = algorithm.decide(subhistory, limits);
+    const stuckAt = keyResult?.decision.validity === 'unknown' ? keyResult.decision.reached : undefined;
+    const decision = withReached(
+      algorithm.decide(subhistory, stuckAt === undefined ? limits : { ...limits, stuckAt }),
+      stuckAt,
+    );
     const configurations = (keyResult?.configurations ?? 0) + decision.configurations;
     keyResult = { decision, algorithm: algorithm.name, configurations };
     if (decision.validity === 'unknown' && decision.cause === 'limit') continue;
@@ -57,4 +61,10 @@ export function decideKey<State>(
       throw new Error(`${keyResult.algorithm} produced an invalid order: ${orderError}`);
   }
   return keyResult;
+}
+
+/** An attempt that gives up may have got less far than an earlier one. */
+export function withReached(decision: Decision, earlier: number | undefined): Decision {
+  if (decision.validity !== 'unknown' || earlier === undefined) return decision;
+  return { ...decision, reached: Math.max(earlier, decision.reached ?? 0) };
 }

@@ -6,6 +6,10 @@ import type { Moves } from '../subhistory.ts';
 export const NEEDS_THIS_STATE = 0;
 export const LEAVES_WANTED_STATE = 1;
 export const OTHER_CHANGE = 2;
+export const CRASHED_LEAVES_WANTED_STATE = 3;
+export const OTHER_CRASHED = 4;
+/** A later result needs its state, which would be replaced by then. */
+export const TOO_EARLY = 5;
 export const NOT_NOW = -1;
 
 export interface Guide extends Pick<Moves, 'invoked' | 'completed'> {

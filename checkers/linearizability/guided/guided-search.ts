@@ -4,45 +4,49 @@
 
 import type { Algorithm } from '../algorithm.ts';
 import { Effort } from '../search/effort.ts';
-import { NEVER, NONE } from '../subhistory.ts';
-import { type Guide, NOT_NOW, OTHER_CHANGE } from './guide.ts';
+import { NEVER, NONE, type Subhistory } from '../subhistory.ts';
+import { CRASHED_LEAVES_WANTED_STATE, type Guide, NOT_NOW } from './guide.ts';
 import { ModelGuide } from './model-guide.ts';
 import { MoveGuide } from './move-guide.ts';
 
-export const guidedSearch: Algorithm = {
-  name: 'guided-search',
-  applies: () => true,
-  decide(subhistory, { budget }) {
-    const effort = new Effort(budget, Infinity);
-    const decision = effort.decide(() => {
-      effort.allocate(subhistory.size * BYTES_PER_ROW);
-      const moves = subhistory.moves();
-      const guide = moves === undefined ? new ModelGuide(subhistory) : new MoveGuide(moves);
-      const order = new GuidedSearch(guide, effort).findOrder();
-      return order === undefined
+export const guidedSearch: Algorithm = guidedBy((subhistory) => {
+  const moves = subhistory.moves();
+  return moves === undefined ? new ModelGuide(subhistory) : new MoveGuide(moves);
+});
+
+export function guidedBy(guideFor: <State>(subhistory: Subhistory<State>) => Guide): Algorithm {
+  return {
+    name: 'guided-search',
+    applies: () => true,
+    decide(subhistory, { budget }) {
+      const effort = new Effort(budget, Infinity);
+      const decision = effort.decide(() => {
+        effort.allocate(subhistory.size * BYTES_PER_ROW);
+        const search = new GuidedSearch(guideFor(subhistory), effort);
+        const order = search.findOrder();
+        return order === undefined
+          ? { ...effort.undecided('limit'), reached: search.reached }
+          : { validity: 'valid', order, configurations: effort.configurations };
+      });
+      // The general search may need less memory.
+      return decision.validity === 'unknown' && decision.cause === 'memory'
         ? effort.undecided('limit')
-        : { validity: 'valid', order, configurations: effort.configurations };
-    });
-    // The general search may need less memory.
-    return decision.validity === 'unknown' && decision.cause === 'memory'
-      ? effort.undecided('limit')
-      : decision;
-  },
-};
+        : decision;
+    },
+  };
+}
 
 const BYTES_PER_ROW = 30;
 /** Each operation that the search gets further allows this many more steps back, up to a maximum. */
 const CREDIT_PER_OPERATION = 30;
 const MIN_CREDIT = 2_000;
 const MAX_CREDIT = 20_000;
-/** Only this many of the latest crashed operations are tried. */
+/** Only this many of the latest crashed operations are tried, unless an older one gets the search further than ever. */
 const MAX_CRASHED = 12;
 const MAX_DEAD_END_BITS = 14;
 
 /** Changes are tried in the order of their ranks: the guide's preference times this, plus a position in the history. */
 const RANKS_PER_PREFERENCE = 2 ** 31;
-/** Added to the preference of a crashed operation. */
-const LAST_RESORT = OTHER_CHANGE + 1;
 const NOTHING_TRIED = -1;
 /** The rank of a legal observer. It changes nothing, so if it leads to a dead end, every other choice does too. */
 const ALL_TRIED = Infinity;
@@ -66,6 +70,8 @@ const shortKeyColumns = makeColumns(4096);
 const deadEndHashes = new Int32Array(2 ** MAX_DEAD_END_BITS);
 
 class GuidedSearch {
+  /** The furthest deadline so far. */
+  reached = -1;
   readonly #guide: Guide;
   readonly #effort: Effort;
   readonly #columns: typeof shortKeyColumns;
@@ -76,6 +82,8 @@ class GuidedSearch {
   readonly #hashShift: number;
   #depth = 0;
   #deepest = 0;
+  /** The furthest deadline at which all crashed operations were considered. */
+  #furthestRecall = -1;
   #deepestDeadEnd = -1;
   #placedHash = 1;
   /** The number of crashed changes that were invoked before the furthest deadline so far. */
@@ -147,10 +155,12 @@ class GuidedSearch {
       deadline = completed[row]!;
       this.#due = row;
     }
+    this.reached = Math.max(this.reached, deadline);
     if (tried === NOTHING_TRIED && this.#isDeadEnd()) return;
     for (let row = next[head]!; row !== head && invoked[row]! < deadline; row = next[row]!)
-      if (guide.mayChange(row)) this.#consider(row, 0, completed[row]!, tried);
-    if (this.#choice === NONE) this.#chooseCrashed(tried, deadline);
+      if (guide.mayChange(row)) this.#consider(row, completed[row]!, tried);
+    if (this.#rank >= CRASHED_LEAVES_WANTED_STATE * RANKS_PER_PREFERENCE)
+      this.#chooseCrashed(tried, deadline);
   }
 
   #isDeadEnd(): boolean {
@@ -165,15 +175,31 @@ class GuidedSearch {
     const { crashed, isUsed } = this.#columns;
     while (this.#crashedBegun < this.#crashedCount && invoked[crashed[this.#crashedBegun]!]! < deadline)
       this.#crashedBegun++;
+    if (deadline > this.#furthestRecall) this.#recallCrashed(deadline);
     for (let i = Math.max(0, this.#crashedBegun - MAX_CRASHED); i < this.#crashedBegun; i++) {
       const row = crashed[i]!;
-      if (isUsed[row] === 0 && invoked[row]! < deadline) this.#consider(row, LAST_RESORT, row, tried);
+      if (isUsed[row] === 0 && invoked[row]! < deadline) this.#consider(row, row, tried);
     }
   }
 
-  #consider(row: number, penalty: number, position: number, tried: number): void {
+  /** Makes the last crashed operation that the due one needs count as the latest. */
+  #recallCrashed(deadline: number): void {
+    const { crashed, isUsed } = this.#columns;
+    this.#furthestRecall = deadline;
+    for (let i = this.#crashedBegun - 1; i >= 0; i--) {
+      const row = crashed[i]!;
+      this.#effort.spend(1);
+      if (isUsed[row] === 1 || this.#guide.preference(row, this.#due) !== CRASHED_LEAVES_WANTED_STATE)
+        continue;
+      crashed.copyWithin(i, i + 1, this.#crashedBegun);
+      crashed[this.#crashedBegun - 1] = row;
+      return;
+    }
+  }
+
+  #consider(row: number, position: number, tried: number): void {
     const preference = this.#guide.preference(row, this.#due);
-    const rank = (preference + penalty) * RANKS_PER_PREFERENCE + position;
+    const rank = preference * RANKS_PER_PREFERENCE + position;
     if (preference === NOT_NOW || rank <= tried || rank >= this.#rank) return;
     this.#choice = row;
     this.#rank = rank;

@@ -1,7 +1,15 @@
 // Guides the search through a register, whose moves tell which change makes an operation legal.
 
 import { INITIAL, type Moves, NEVER, NONE } from '../subhistory.ts';
-import { type Guide, LEAVES_WANTED_STATE, NEEDS_THIS_STATE, NOT_NOW, OTHER_CHANGE } from './guide.ts';
+import {
+  CRASHED_LEAVES_WANTED_STATE,
+  type Guide,
+  LEAVES_WANTED_STATE,
+  NEEDS_THIS_STATE,
+  NOT_NOW,
+  OTHER_CHANGE,
+  OTHER_CRASHED,
+} from './guide.ts';
 
 export class MoveGuide implements Guide {
   readonly invoked: Int32Array;
@@ -30,10 +38,13 @@ export class MoveGuide implements Guide {
     const needs = this.#needs[row];
     const leaves = this.#leaves[row];
     if (needs !== NONE && needs !== this.#state) return NOT_NOW;
-    const isCrashed = this.completed[row] === NEVER;
-    if (isCrashed && leaves === this.#state) return NOT_NOW;
-    if (!isCrashed && needs !== NONE) return NEEDS_THIS_STATE;
-    return leaves === this.#needs[due] ? LEAVES_WANTED_STATE : OTHER_CHANGE;
+    const isWanted = leaves === this.#needs[due];
+    if (this.completed[row] === NEVER) {
+      if (leaves === this.#state) return NOT_NOW;
+      return isWanted ? CRASHED_LEAVES_WANTED_STATE : OTHER_CRASHED;
+    }
+    if (needs !== NONE) return NEEDS_THIS_STATE;
+    return isWanted ? LEAVES_WANTED_STATE : OTHER_CHANGE;
   }
 
   place(row: number): boolean {

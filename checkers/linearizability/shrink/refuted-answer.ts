@@ -15,6 +15,9 @@ export interface Refusal {
 
 /** The maximum number of reasons that still makes a useful explanation. */
 const MAX_REASONS = 4;
+/** Limits each search. A model that needs more has too many states for a few reasons to cover them. */
+const MIN_CONFIGURATIONS = 20_000;
+const CONFIGURATIONS_PER_OPERATION = 50;
 
 /** Replaces the culprit's call and accepts any answer. */
 const wildcardCall: Call = { f: 'any answer' };
@@ -32,8 +35,9 @@ export function refusalsOf<State>(
 ): Refusal[] | undefined {
   const found = new Map<string, Refusal>();
   const relaxed = operations.map((one) => (one.id === culprit.id ? { ...one, call: wildcardCall } : one));
+  const configurations = MIN_CONFIGURATIONS + CONFIGURATIONS_PER_OPERATION * operations.length;
   while (found.size <= MAX_REASONS) {
-    const decision = share.decide(subhistoryOf(withWildcard(model, culprit, found), relaxed));
+    const decision = share.decide(subhistoryOf(withWildcard(model, culprit, found), relaxed), configurations);
     if (decision === undefined || decision.validity === 'unknown') return undefined;
     if (decision.validity === 'invalid') return found.size === 0 ? undefined : [...found.values()];
     const order = Array.from(decision.order, (row) => operations[row] as Operation);

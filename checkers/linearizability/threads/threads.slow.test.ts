@@ -66,6 +66,8 @@ describe.skipIf(!isCompiled)('worker threads', () => {
       '--max-old-space-size=128',
     )) as { validity: string; summary: string };
     expect(told.validity).toBe('unknown');
-    expect(told.summary).toMatch(/ran out of memory \(\d+ MB of heap allowed by Node\.js\)$/u);
+    expect(told.summary).toMatch(
+      /ran out of memory \(\d+ MB of heap allowed by Node\.js\); an order exists/u,
+    );
   });
 });

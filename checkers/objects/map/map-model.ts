@@ -2,12 +2,16 @@
 
 import type { Call, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json, sameValue } from '../../json.ts';
+import { guidedBy } from '../../linearizability/guided/guided-search.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
 import { PersistentMap } from '../persistent-map.ts';
 import { registerKey } from '../register/register-model.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
-import { type Members, memberName, membersOf } from './map-members.ts';
+import { eachMapKey } from './each-key.ts';
+import { accessOf } from './map-calls.ts';
+import { MapGuide } from './map-guide.ts';
+import { type Members, membersOf } from './map-members.ts';
 
 /** By key, the `registerKey` of its value, which is never null. */
 type MapState = PersistentMap<string | number>;
@@ -49,7 +53,10 @@ export function map(initial: Json = {}): Model<MapState> {
 }
 
 export function mapType(initial: Json = {}): ObjectType {
-  return { initial };
+  return {
+    initial,
+    monitors: [guidedBy((subhistory) => new MapGuide(subhistory, initial)), eachMapKey(initial)],
+  };
 }
 
 function describe(state: MapState): string {
@@ -63,30 +70,6 @@ function withMembers(state: MapState, members: Members): MapState {
 
 function storedForm(value: Json): string | number | undefined {
   return value === null ? undefined : registerKey(value);
-}
-
-/** What a call reads, what it expects, and what it writes. */
-interface Access {
-  readonly keys: readonly string[];
-  readonly expected: Members;
-  readonly written: Members;
-}
-
-/** Undefined if the value does not fit the call. */
-function accessOf({ f, value }: Call): Access | undefined {
-  if (f === 'read') {
-    const keys = Array.isArray(value) ? (value as readonly Json[]) : [];
-    const isFit = keys.length > 0 && keys.every((key) => typeof key === 'string' || typeof key === 'number');
-    return isFit ? { keys: keys.map(memberName), expected: [], written: [] } : undefined;
-  }
-  const members = membersOf(value) ?? [];
-  const keys = members.map(([key]) => key);
-  if (members.length === 0) return undefined;
-  if (f === 'write') return { keys, expected: [], written: members };
-  if (!members.every(([, pair]) => Array.isArray(pair) && pair.length === 2)) return undefined;
-  const half = (at: 0 | 1): Members =>
-    members.map(([key, pair]) => [key, (pair as readonly Json[])[at] as Json]);
-  return { keys, expected: half(0), written: half(1) };
 }
 
 function step(state: MapState, call: Call, result: Result | undefined): Step<MapState> {

@@ -30,7 +30,8 @@ export function revisionRegister(initial?: Json): Model<RevisionState> {
     keyed: true,
     init: () => start,
     step,
-    key: (state) => canonicalJson(state ?? null),
+    key: (state) =>
+      state === undefined ? '' : `${state.revision} ${state.isExact} ${canonicalJson(state.value)}`,
     describe,
     // A completed read fixes a revision that its write did not report.
     isObserver: (call, result) => call.f === 'read' && result === undefined,
@@ -85,6 +86,6 @@ function observe(state: RevisionState, result: Json | undefined, subject: string
       : sameValue(seen.value, state.value) &&
         (state.isExact ? seen.revision === state.revision : seen.revision >= state.revision);
   return fits
-    ? legal(seen)
+    ? legal(state?.isExact === true ? state : seen)
     : illegal(() => `${subject} ${describeRegister(result)} where the value was ${describe(state)}`);
 }
