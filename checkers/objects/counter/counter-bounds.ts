@@ -6,7 +6,9 @@ import { objectCalls } from '../../evidence/object-calls.ts';
 import type { Operation } from '../../history/operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import type { Anomalies, Anomaly, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
-import { amountOf, counterCalls, countRead, isInteger } from './amount.ts';
+import { counterCalls, countRead } from './amount.ts';
+import { type CountRange, isInRange, visitRanges } from './count-ranges.ts';
+import { counterSteps } from './counter-steps.ts';
 
 export const counterBounds: ObjectAnalysis = {
   name: 'counter',
@@ -19,50 +21,19 @@ export const counterBounds: ObjectAnalysis = {
   countWrites: (history) => countWrites(history, { ...objectCalls.counter, answering: [] }),
 };
 
-/** What the changes allow: each has certainly happened, or may have. */
-interface Range {
-  least: number;
-  most: number;
-}
-
 function analyseCounter({ operations }: ObjectOperations, found: Anomalies): undefined {
-  const events = operations
-    .flatMap((operation) => [
-      { at: operation.invokedAt, operation, isStart: true },
-      { at: operation.completedAt, operation, isStart: false },
-    ])
-    .filter(({ at }) => at !== Infinity)
-    .sort((a, b) => a.at - b.at);
-  const now: Range = { least: 0, most: 0 };
-  /** The range of each open read: it grows while changes begin or complete. */
-  const open = new Map<Operation, Range>();
-  for (const { operation, isStart } of events) {
-    const { call, result } = operation;
-    if (call.f === 'read') {
-      if (isStart) {
-        if (result !== undefined) open.set(operation, { ...now });
-        continue;
-      }
-      const range = open.get(operation) as Range;
-      open.delete(operation);
-      const seen = countRead(result ?? {});
+  visitRanges(counterSteps(operations), 0, {
+    onCompletion(step, range) {
+      const operation = operations[step.row] as Operation;
+      if (operation.call.f !== 'read') return;
       found.count('reads');
-      if (!isInteger(seen) || seen < range.least || seen > range.most)
-        found.find('impossible', () => impossible(operation, seen, range));
-      continue;
-    }
-    const amount = amountOf(call) ?? 0;
-    // A change may happen from its invocation on, and has happened once it completed.
-    if (isStart === amount > 0) now.most += amount;
-    else now.least += amount;
-    for (const range of open.values()) {
-      range.most = Math.max(range.most, now.most);
-      range.least = Math.min(range.least, now.least);
-    }
-  }
+      if (!isInRange(step.found, range))
+        found.find('impossible', () => impossible(operation, countRead(operation.result ?? {}), range));
+    },
+  });
 }
 
-function impossible(read: Operation, found: unknown, { least, most }: Range): Anomaly {
+function impossible(read: Operation, found: unknown, { least, most }: CountRange): Anomaly {
   const text = JSON.stringify(found);
   const allowed = least === most ? `${least}` : `${least} to ${most}`;
   return {

@@ -7,6 +7,8 @@ import { describeRegister } from '../register/register-model.ts';
 import { refuseInitial } from '../unsupported-input.ts';
 import { amountOf, counterCalls, countRead, isInteger } from './amount.ts';
 import { explainCounter } from './explain-counter.ts';
+import { impossibleCount } from './impossible-count.ts';
+import { counterSearch } from './search/counter-search.ts';
 
 const name = 'counter';
 
@@ -37,7 +39,7 @@ export function counter(initial: Json = 0): Model<number> {
 }
 
 export function counterType(initial: Json = 0): ObjectType {
-  return { initial, explain: explainCounter };
+  return { initial, monitors: [impossibleCount, counterSearch], explain: explainCounter };
 }
 
 function before(call: Call, { value, mismatch }: Result): Found<number> {
