@@ -45,6 +45,7 @@ export class SearchCredit {
 
   /** Restores the full credit, for another search. */
   renew(): void {
+    this.#furthest = 0;
     this.effort.maxConfigurations = this.effort.configurations + this.#max;
   }
 }

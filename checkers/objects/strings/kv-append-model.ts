@@ -10,6 +10,7 @@ import { illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
 import { readableStrings, withoutUnreadValues } from './readable-strings.ts';
+import { stringSearch } from './search/string-search.ts';
 import { uniqueAppends } from './unique-appends.ts';
 
 const name = 'kv-append';
@@ -36,7 +37,7 @@ export function kvAppend(initial: Json = ''): Model<string> {
     { ...model, fromAnyState: () => withType(untilTold(model, before), anyStateType) },
     {
       initial,
-      monitors: [uniqueAppends],
+      monitors: [uniqueAppends, stringSearch],
       simplify: (operations, poll) => simplified(operations, initial, poll),
       source: { module: import.meta.url, make: kvAppend },
     },

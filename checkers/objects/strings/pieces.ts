@@ -59,3 +59,10 @@ export function textRead({ call, result }: Operation): string | undefined {
   const value = result?.value ?? '';
   return call.f === 'get' && result !== undefined && typeof value === 'string' ? value : undefined;
 }
+
+/** Whether results can be traced back to operations like this one. No result shows where an empty append took effect. */
+export function isTraceable(operation: Operation): boolean {
+  const { call, result } = operation;
+  if (call.f === 'get') return result === undefined || textRead(operation) !== undefined;
+  return call.f === 'put' || call.value !== '';
+}

@@ -17,14 +17,20 @@ import { failure, firstSeed } from '../../linearizability/testing/small-historie
 import { findOrderError } from '../../linearizability/verify.ts';
 import type { Model } from '../../model.ts';
 import { sampleSize } from '../../sample-size.fixture.ts';
+import { SearchCredit } from '../search-credit.ts';
 import { kvAppend } from './kv-append-model.ts';
+import { isRefuted } from './search/refute-window.ts';
+import { stringSearch } from './search/string-search.ts';
+import { StringSteps } from './search/string-steps.ts';
 import { uniqueAppends } from './unique-appends.ts';
 
 const limits = { budget: budget({}) };
 const histories = sampleSize(200, 3_000, 200_000);
 
+type ChooseValue = (dice: Dice, count: number) => string;
+
 /** How clients choose what they write. The least share of histories that need no search comes second. */
-const values: Record<string, readonly [(dice: Dice, count: number) => string, number]> = {
+const values: Record<string, readonly [ChooseValue, number]> = {
   unique: [(_, count) => `${count};`, 1],
   'unique, but parts of each other': [
     (_, count) => ['1', '2', '12', '21', '121', '11', '112'][count % 7]!,
@@ -33,7 +39,7 @@ const values: Record<string, readonly [(dice: Dice, count: number) => string, nu
   repeated: [(dice) => dice.pick(['a', 'b', 'c', 'ab', '']), 0.2],
 };
 
-function historyOf(dice: Dice, name: string, initial: string, shape: ModelHistoryShape): Operation[] {
+function historyOf(dice: Dice, choose: ChooseValue, initial: string, shape: ModelHistoryShape): Operation[] {
   const states = [initial];
   const written = [initial];
   const wrongAnswers = [
@@ -47,7 +53,7 @@ function historyOf(dice: Dice, name: string, initial: string, shape: ModelHistor
       call() {
         const f = dice.pick(['get', 'get', 'get', 'append', 'append', 'append', 'put']);
         if (f === 'get') return { f };
-        written.push(values[name]![0](dice, written.length));
+        written.push(choose(dice, written.length));
         return { f, value: written.at(-1)! };
       },
       apply({ f, value }) {
@@ -72,7 +78,7 @@ function* smallCases(name: string) {
       crashed: dice.pick([0, 0.3]),
       wrong: 0.5,
     };
-    yield { seed, model: kvAppend(initial), operations: historyOf(dice, name, initial, shape) };
+    yield { seed, model: kvAppend(initial), operations: historyOf(dice, values[name]![0], initial, shape) };
   }
 }
 
@@ -98,6 +104,27 @@ describe.each(Object.keys(values))('with values that are %s', { timeout: 3_600_0
     expect(seen.valid + seen.invalid).toBeGreaterThanOrEqual(histories * values[name]![1]);
   });
 
+  it('the search of the gets is right, also about the position of a violation', () => {
+    for (const { seed, model, operations } of smallCases(name)) {
+      const subhistory = subhistoryOf(model, operations);
+      if (!stringSearch.applies(subhistory)) continue;
+      const isValidAt = (end: number): boolean =>
+        everyOrder(model, prefix(model, operations, end)).linearizable;
+      const { decision } = decideKey(subhistory, limits, [stringSearch]);
+      if (decision.validity === 'unknown' && operations.every(({ result }) => result !== undefined))
+        throw failure(seed, 'undecided without crashes', operations);
+      if (decision.validity === 'invalid' && (isValidAt(decision.by!) || !isValidAt(decision.reached! - 1)))
+        throw failure(seed, `no violation from ${decision.reached} to ${decision.by}`, operations);
+      const steps = new StringSteps(operations);
+      const end = steps.gets.at(-1)?.completedAt ?? 0;
+      for (const first of steps.gets.keys()) {
+        const credit = new SearchCredit(operations.length, limits);
+        if (isRefuted(steps, model.init(), { first, end }, credit) && isValidAt(end))
+          throw failure(seed, `refuted from get ${first}`, operations);
+      }
+    }
+  });
+
   it('merging the strings that no get tells apart changes no verdict, from any start', () => {
     for (const { seed, model: fromInitial, operations } of smallCases(name)) {
       for (const model of [fromInitial, fromInitial.fromAnyState?.()] as Model<unknown>[]) {
@@ -113,7 +140,7 @@ it.each([
   ['the gets', uniqueAppends, 50],
   ['the search', generalSearch, 12],
 ])('%s give the order of many concurrent appends', (_, algorithm, processes) => {
-  const operations = historyOf(new Dice(1), 'unique', '', {
+  const operations = historyOf(new Dice(1), values['unique']![0], '', {
     operations: 500,
     processes,
     crashed: 0.01,
@@ -125,4 +152,29 @@ it.each([
     [algorithm],
   );
   expect(decision.validity).toBe('valid');
+});
+
+describe('a long history with repeated values and crashes', () => {
+  const operations = historyOf(new Dice(1), (dice) => `${dice.below(3)}`, '', {
+    operations: 2000,
+    processes: 8,
+    crashed: 0.02,
+    wrong: 0,
+  });
+  const decide = (history: readonly Operation[]) => decideKey(subhistoryOf(kvAppend(), history), limits);
+
+  it('is valid without the general search', () => {
+    expect(decide(operations)).toMatchObject({ algorithm: 'string-search', decision: { validity: 'valid' } });
+  });
+
+  it('is refuted at a get that needs more appends than there were', () => {
+    const row = operations.findIndex(
+      ({ call, result }, i) => i > 1500 && call.f === 'get' && result !== undefined,
+    );
+    const get = { ...operations[row]!, result: { value: '1'.repeat(30) } };
+    expect(decide(operations.with(row, get))).toMatchObject({
+      algorithm: 'string-search',
+      decision: { validity: 'invalid', reached: get.completedAt, by: get.completedAt },
+    });
+  });
 });

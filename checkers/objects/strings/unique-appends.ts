@@ -10,24 +10,17 @@ import type { Algorithm } from '../../linearizability/algorithm.ts';
 import { directAlgorithm, type FoundOrder, type Poll } from '../../linearizability/direct-algorithm.ts';
 import { INITIAL, NEVER, NONE, positionsOf } from '../../linearizability/subhistory.ts';
 import { orderUntil } from '../../linearizability/unique-writes.ts';
-import { Pieces, textRead } from './pieces.ts';
+import { isTraceable, Pieces, textRead } from './pieces.ts';
 
 /** A string that was written more often is left to the search, because each get would have to consider all of those calls. */
 const MAX_REPETITIONS = 100;
 
 export const uniqueAppends: Algorithm = directAlgorithm({
   name: 'unique-appends',
-  applies: (subhistory) => subhistory.operations().every(isSupported),
+  applies: (subhistory) => subhistory.operations().every(isTraceable),
   orderAt: (subhistory, end, poll) =>
     orderAt(subhistory.operations(), subhistory.model.init() as string, end, poll),
 });
-
-/** No result shows where an empty append took effect. */
-function isSupported(operation: Operation): boolean {
-  const { call, result } = operation;
-  if (call.f === 'get') return result === undefined || textRead(operation) !== undefined;
-  return call.f === 'put' || call.value !== '';
-}
 
 function orderAt(operations: readonly Operation[], initial: string, end: number, poll: Poll): FoundOrder {
   const sources = new Sources(operations, initial, poll);
