@@ -1,6 +1,6 @@
 // Runs two checkers on one history, in sequence.
 
-import { type Checker, type CheckResult, worst } from './checker.ts';
+import { type Checker, type CheckResult, isOutOfBudget, worst } from './checker.ts';
 import { withMissingData } from './consistency/missing-data.ts';
 import { areExplained, isExplained, withUnsearchedRest } from './known-violations.ts';
 
@@ -22,6 +22,8 @@ export function inTurn(first: Checker, second: Checker, known: readonly string[]
       const other = await second.check(history, budget);
       const isFirstWorse = worst([result.validity, other.validity]) !== other.validity;
       const details = { ...Object(other.details), [first.name]: result.details ?? {} };
+      if (result.validity === 'valid' && isOutOfBudget(other))
+        return { ...other, summary: `${other.summary}; a weaker check passed: ${result.summary}`, details };
       return { ...(isFirstWorse ? result : other), details };
     },
   };

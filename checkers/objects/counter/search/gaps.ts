@@ -70,9 +70,10 @@ export class Gaps {
   #addGapsOf(from: PartialOrder): void {
     const { completed, open } = this.#timeline;
     const next = this.#next?.reading;
+    const maxCount = next?.found ?? Infinity;
     let { count, hash } = from;
     let cost = this.#costOfOrder(from);
-    for (let cut = from.due; next === undefined || count <= next.found!; cut++) {
+    for (let cut = from.due; count <= maxCount; cut++) {
       const due = completed[cut]!;
       if (from.ahead.includes(due)) continue;
       this.#credit.spend(open[cut]!.length);
