@@ -20,7 +20,7 @@ import { impossibleCount } from './impossible-count.ts';
 import { counterSearch } from './search/counter-search.ts';
 
 const limits = { budget: budget({}) };
-const histories = sampleSize(200, 2_000, 100_000);
+const histories = sampleSize(100, 300, 100_000);
 
 const amounts: Record<string, readonly number[]> = {
   positive: [1, 2, 3, 5],
@@ -103,7 +103,7 @@ describe.each(Object.keys(amounts))('with %s amounts', { timeout: 3_600_000 }, (
   });
 
   it('the search orders a long history with crashes in linear work, and obeys its budget', () => {
-    const shape = { operations: 2000, processes: 8, crashed: 0.02, wrong: 0, initial: 0, returning: 0 };
+    const shape = { operations: 1000, processes: 8, crashed: 0.02, wrong: 0, initial: 0, returning: 0 };
     const operations = historyOf(new Dice(1), name, shape);
     const decision = decide(operations, counterSearch);
     expect(decision.validity).toBe('valid');

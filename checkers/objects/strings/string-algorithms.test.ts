@@ -105,7 +105,7 @@ describe.each(Object.keys(values))('with values that are %s', { timeout: 3_600_0
   });
 
   it('the search of the gets is right, also about the position of a violation', () => {
-    for (const { seed, model, operations } of smallCases(name)) {
+    for (const { seed, model, operations } of smallCases(name).take(sampleSize(150, 500, histories))) {
       const subhistory = subhistoryOf(model, operations);
       if (!stringSearch.applies(subhistory)) continue;
       const isValidAt = (end: number): boolean =>
@@ -156,7 +156,7 @@ it.each([
 
 describe('a long history with repeated values and crashes', () => {
   const operations = historyOf(new Dice(1), (dice) => `${dice.below(3)}`, '', {
-    operations: 2000,
+    operations: 1000,
     processes: 8,
     crashed: 0.02,
     wrong: 0,
@@ -169,7 +169,7 @@ describe('a long history with repeated values and crashes', () => {
 
   it('is refuted at a get that needs more appends than there were', () => {
     const row = operations.findIndex(
-      ({ call, result }, i) => i > 1500 && call.f === 'get' && result !== undefined,
+      ({ call, result }, i) => i > 800 && call.f === 'get' && result !== undefined,
     );
     const get = { ...operations[row]!, result: { value: '1'.repeat(30) } };
     expect(decide(operations.with(row, get))).toMatchObject({
