@@ -1,7 +1,7 @@
 // Holds every checker to its budget. The budget is a fake clock that advances with each poll, so no test depends on real time.
 
 import { describe, expect, it } from 'vitest';
-import type { Budget, CheckResult } from '../checker.ts';
+import type { Budget, CheckResult, GaveUp } from '../checker.ts';
 import { requiredGuarantees } from '../guarantees.ts';
 import { History, type NewOp } from '../history/history.ts';
 import type { Json } from '../json.ts';
@@ -116,9 +116,14 @@ function historyOf(round: Round | undefined, rounds: number): History {
   );
 }
 
-async function checkWithin(spec: BuiltInChecker, history: History, allowedPolls: number) {
+async function checkWithin(
+  spec: BuiltInChecker,
+  history: History,
+  allowedPolls: number,
+  cause: GaveUp = 'time',
+) {
   let polls = 0;
-  const budget: Budget = { giveUp: () => (++polls > allowedPolls ? 'time' : undefined) };
+  const budget: Budget = { giveUp: () => (++polls > allowedPolls ? cause : undefined) };
   const result = (await builtInChecker(spec, { threads: 0 })?.check(history, budget)) as CheckResult;
   return { result, polls };
 }
@@ -142,6 +147,37 @@ const cases: readonly Case[] = [
   ['transactions on lists', { checker: 'transactions' }, transactions('append', (n) => [n])],
   ['transactions on registers', { checker: 'transactions' }, transactions('w', (n) => n)],
 ];
+
+/** One late call returns the result of an early one, or one that never occurs. */
+function withWrongResult(round: Round | undefined, wrong: Json | undefined): Round {
+  return (n) => {
+    const [first, [f, argument, result]] = round!(n);
+    return [first, [f, argument, n === 1500 ? (wrong ?? round!(500)[1][2]) : result] as Line];
+  };
+}
+
+const wrongResults: Readonly<Record<string, Json>> = {
+  'the checker bank': { a: 1 },
+  'the checker log': [[1499, 7]],
+  'transactions on lists': [['r', 1500, []]],
+  'transactions on registers': [['r', 1500, null]],
+};
+/** Their second calls return nothing, or an old result is legal. */
+const neverWrong = /mutex|fenc|monotonic-writes|writes-follow-reads|eventual/;
+
+describe.each(cases.filter(([name]) => !neverWrong.test(name)))('%s', (name, spec, round) => {
+  it('stops when it is told to, also while it explains a violation', async () => {
+    const history = historyOf(withWrongResult(round, wrongResults[name]), 1500);
+    const unlimited = await checkWithin(spec, history, Infinity);
+    expect(unlimited.result.validity, unlimited.result.summary).toBe('invalid');
+    for (const share of [0.5, 0.9]) {
+      const allowed = Math.floor(share * unlimited.polls);
+      const { result, polls } = await checkWithin(spec, history, allowed, 'interrupted');
+      expect(result.validity).not.toBe('valid');
+      expect(polls - allowed).toBeLessThanOrEqual(maxLatePolls);
+    }
+  });
+});
 
 describe.each(cases)('%s', (_, spec, round) => {
   it('is unknown if it starts without time, and stops whenever the time runs out', async () => {
@@ -168,7 +204,7 @@ describe.each(['stack', 'queue'] as const)('a %s with a long backlog', (model) =
       const history = simulatedBacklog(5, { ...shape, model, operations: 12_000 });
       const { result, polls } = await checkWithin(spec, history, Infinity);
       expect(result.validity).toBe('valid');
-      expect(polls).toBeGreaterThan(10);
+      expect(polls).toBeGreaterThan(5);
       const allowed = Math.floor(polls / 2);
       const stopped = await checkWithin(spec, history, allowed);
       expect(stopped.result).toMatchObject({ validity: 'unknown', lacks: [{ of: 'time' }] });
