@@ -50,7 +50,7 @@ function objectText(value: object, nesting: number): string {
 }
 
 /** Whether this is an object literal of any realm, or has no prototype. */
-function isPlain(value: object): boolean {
+export function isPlain(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }

@@ -2,15 +2,16 @@
 // it.
 
 import { requireHeapSpace } from '../budget/heap-limit.ts';
-import { canonicalJson, type Json } from '../json.ts';
+import type { Json } from '../json.ts';
 import { ABSENT, NO_PAIR } from './columns.ts';
+import { equalsCopy, frozenCopy, hashOfValue, mix } from './composite-values.ts';
 
 /** Integers from 0 to this, the most frequent values, are encoded as -2, -3, … and take no memory. */
 const maxDirect = 0x7ffffffe;
 
 /**
  * A plain pair is an array of two members that are numbers, strings, null or, up to this depth, plain pairs:
- * the value of a cas, or Jepsen's `[key value]`. Plain pairs are not stored as text, because most occur only
+ * the value of a cas, or Jepsen's `[key value]`. Plain pairs are stored as two numbers, because most occur only
  * once or twice.
  */
 export const pairDepth = 2;
@@ -29,12 +30,11 @@ export class Dictionary {
   readonly #values: (Json | undefined)[] = [];
   readonly #numbers = new Map<number, number>();
   readonly #strings = new Map<string, number>();
-  readonly #composites = new Map<string, number>();
   /** The numbers of each value's two members, at `2 * id` and `2 * id + 1`. */
   #members = new Int32Array(64);
-  /** A hash table of the plain pairs: their numbers, or -1. At most half full. */
-  #pairSlots = new Int32Array(64).fill(-1);
-  #pairCount = 0;
+  /** A hash table of all values but numbers and strings. Each slot has a value's number, or -1, and its hash. At most half full. */
+  #slots = new Int32Array(128).fill(-1);
+  #usedSlots = 0;
 
   /** Throws a TypeError for a value that is not JSON, and a HeapFullError if the heap is full. */
   intern(value: Json | undefined): number {
@@ -42,52 +42,55 @@ export class Dictionary {
     if (typeof value === 'number') {
       if (Number.isInteger(value) && value >= 0 && value <= maxDirect) return -2 - value;
       if (!Number.isFinite(value)) throw new TypeError(`not a JSON value: ${value}`);
-      return this.#numbers.get(value) ?? this.#add(this.#numbers, value, value);
+      return this.#numbers.get(value) ?? this.#add(this.#numbers, value);
     }
-    if (typeof value === 'string') return this.#strings.get(value) ?? this.#add(this.#strings, value, value);
+    if (typeof value === 'string') return this.#strings.get(value) ?? this.#add(this.#strings, value);
     if (isPlainPair(value, pairDepth)) return this.internPair(this.intern(value[0]), this.intern(value[1]));
-    return this.internCanonical(canonicalJson(value));
-  }
-
-  /** The number of an array, an object, a boolean or null by its canonical text. Not for a plain pair. */
-  internCanonical(text: string): number {
-    return this.#composites.get(text) ?? this.#add(this.#composites, text, JSON.parse(text) as Json);
+    return this.#internComposite(value);
   }
 
   /** The number of a plain pair by the numbers of its members; see {@link pairDepth}. As JSON, an ABSENT member is null. */
   internPair(first: number, second: number): number {
-    const mask = this.#pairSlots.length - 1;
-    let slot = hashOf(first, second) & mask;
-    for (let id = this.#pairSlots[slot] as number; id !== -1; id = this.#pairSlots[slot] as number) {
-      if (this.#members[2 * id] === first && this.#members[2 * id + 1] === second) return id;
-      slot = (slot + 1) & mask;
+    const hash = mix(first, second);
+    const slots = this.#slots;
+    const mask = slots.length - 2;
+    let slot = hash & mask;
+    for (let id = slots[slot]!; id !== -1; slot = (slot + 2) & mask, id = slots[slot]!) {
+      if (slots[slot + 1] === hash && this.#members[2 * id] === first && this.#members[2 * id + 1] === second)
+        return id;
     }
-    const id = this.#append(undefined, first, second);
-    this.#pairSlots[slot] = id;
-    if (++this.#pairCount * 2 > mask) this.#growPairSlots();
-    return id;
+    return this.#occupy(this.#append(undefined, first, second), hash);
   }
 
-  #growPairSlots(): void {
-    const old = this.#pairSlots;
-    const mask = old.length * 2 - 1;
-    const slots = new Int32Array(old.length * 2).fill(-1);
-    for (const id of old) {
-      if (id === -1) continue;
-      let slot = hashOf(this.#members[2 * id] as number, this.#members[2 * id + 1] as number) & mask;
-      while (slots[slot] !== -1) slot = (slot + 1) & mask;
-      slots[slot] = id;
+  #internComposite(value: Json): number {
+    const hash = hashOfValue(value);
+    const slots = this.#slots;
+    const mask = slots.length - 2;
+    let slot = hash & mask;
+    for (let id = slots[slot]!; id !== -1; slot = (slot + 2) & mask, id = slots[slot]!) {
+      if (slots[slot + 1] === hash && equalsCopy(this.#values[id], value)) return id;
     }
-    this.#pairSlots = slots;
-  }
-
-  #add<Key extends number | string>(ids: Map<Key, number>, key: Key, value: Json): number {
     const isPair = Array.isArray(value) && value.length === 2;
     // The members get their numbers before the pair.
     const first = isPair ? this.intern(value[0]) : NO_PAIR;
     const second = isPair ? this.intern(value[1]) : NO_PAIR;
-    const id = this.#append(deepFrozen(value), first, second);
-    ids.set(key, id);
+    return this.#occupy(this.#append(frozenCopy(value), first, second), hash);
+  }
+
+  #occupy(id: number, hash: number): number {
+    if (++this.#usedSlots * 4 > this.#slots.length) {
+      const old = this.#slots;
+      this.#slots = new Int32Array(2 * old.length).fill(-1);
+      for (let slot = 0; slot < old.length; slot += 2)
+        if (old[slot] !== -1) insert(this.#slots, old[slot]!, old[slot + 1]!);
+    }
+    insert(this.#slots, id, hash);
+    return id;
+  }
+
+  #add<Value extends number | string>(ids: Map<Value, number>, value: Value): number {
+    const id = this.#append(value, NO_PAIR, NO_PAIR);
+    ids.set(value, id);
     return id;
   }
 
@@ -136,13 +139,10 @@ function isPlainPair(value: Json | undefined, depth: number): value is readonly 
   return Array.isArray(value) && value.length === 2 && isMember(value[0]) && isMember(value[1]);
 }
 
-function hashOf(first: number, second: number): number {
-  const hash = Math.imul(Math.imul(first, 0x9e3779b1) ^ second, 0x85ebca6b);
-  return hash ^ (hash >>> 15);
-}
-
-function deepFrozen(value: Json): Json {
-  if (typeof value !== 'object' || value === null) return value;
-  for (const member of Object.values(value)) if (member !== undefined) deepFrozen(member);
-  return Object.freeze(value);
+function insert(slots: Int32Array, id: number, hash: number): void {
+  const mask = slots.length - 2;
+  let slot = hash & mask;
+  while (slots[slot] !== -1) slot = (slot + 2) & mask;
+  slots[slot] = id;
+  slots[slot + 1] = hash;
 }

@@ -2,7 +2,7 @@
 // ID. Millions of lines match this way.
 
 import { Buffer } from 'node:buffer';
-import { FALLBACK } from './line-reader.ts';
+import { FALLBACK } from './form-reader.ts';
 import { maxPrefixLength } from './log-line.ts';
 
 const zero = 48;

@@ -8,7 +8,8 @@ import { damaged } from '../damaged-bytes.fixture.ts';
 import { ednText } from '../edn/write-edn.ts';
 import { readForConversion } from '../read-history-file.ts';
 import type { FormatName } from '../registry.ts';
-import { FALLBACK, LineReader } from './line-reader.ts';
+import { FALLBACK } from './form-reader.ts';
+import { LineReader } from './line-reader.ts';
 
 const files = process.env['FAULTLINE_LONG'] === '1' ? 50_000 : 200;
 const ops = 16;
@@ -39,6 +40,7 @@ const values: readonly Json[] = commonValues.concat(pairs, lists, [
   ':a',
   'ä"\\',
   { a: 1 },
+  { b: [{ d: 1.5, c: 'e"' }], a: { 'x:y': 2 ** 53 } },
   { ':faultline/null': true },
 ]);
 const oddErrors: readonly Json[] = ['timeout', ['timeout', 'a b'], { code: 'a' }, [1], null];

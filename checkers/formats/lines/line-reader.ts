@@ -3,24 +3,18 @@
 // The hot functions destructure no arrays, which is slow until V8 has optimized them, and slows that too.
 
 import { Buffer } from 'node:buffer';
-import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { ABSENT, FAIL, NEMESIS, types } from '../../history/columns.ts';
 import { UNSEEN } from '../../history/columns-builder.ts';
 import { foundOf } from '../../history/json-lines/operation-json.ts';
 import { KeyNumbers } from '../../history/key-numbers.ts';
 import { type Dictionary, pairDepth } from '../../history/value-dictionary.ts';
-import { type Json, maxNesting } from '../../json.ts';
-import { findJsonError } from '../../json-errors.ts';
-import { readEdn } from '../edn/read-edn.ts';
+import type { Json } from '../../json.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
-import { importError } from '../rules/imported-value.ts';
-import { canonicalFlatObject } from './flat-object.ts';
+import { type CodeStyle, importError } from '../rules/imported-value.ts';
+import { FALLBACK, FormReader, isEnd, maxDigits } from './form-reader.ts';
 import { KnownWords } from './known-words.ts';
 import { maxFunctionLength } from './log-line.ts';
 import { TextNumbers } from './text-numbers.ts';
-
-/** Returned instead of a position or a dictionary number if the line needs the slower reader. */
-export const FALLBACK = 0x7fffffff;
 
 const tab = 9;
 const newline = 10;
@@ -33,7 +27,6 @@ const minus = 45;
 const zero = 48;
 const nine = 57;
 const colon = 58;
-const semicolon = 59;
 const openBracket = 91;
 const backslash = 92;
 const closeBracket = 93;
@@ -55,16 +48,6 @@ const nameBytes = new Uint8Array(256);
 for (const byte of Buffer.from('abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.?!*+'))
   nameBytes[byte] = 1;
 
-/** Integers of this many digits are always safe. */
-const maxDigits = 15;
-const integers = /^\[(?:0|[1-9]\d{0,14})(?:,(?:0|[1-9]\d{0,14}))*\]$/;
-/** Longer strings rarely repeat. */
-const maxCachedLength = 256;
-const maxCacheSize = 10_000;
-
-/** Undefined for an absent value. Throws for a value that needs the slower reader. */
-type Convert = (json: Json) => Json | undefined;
-
 export class LineReader {
   readonly #history: ImportedHistory;
   readonly #dictionary: Dictionary;
@@ -75,9 +58,9 @@ export class LineReader {
   readonly #null: number;
   readonly #keys: KeyNumbers;
   readonly #texts: TextNumbers;
-  readonly #values = new Map<string, number>();
-  readonly #errors = new Map<string, number>();
-  readonly #foundValues = new Map<string, number>();
+  readonly #values: FormReader;
+  readonly #errors: FormReader;
+  readonly #foundValues: FormReader;
   #at = 0;
 
   constructor(history: ImportedHistory, notation: keyof typeof notations) {
@@ -90,6 +73,9 @@ export class LineReader {
     this.#null = this.#dictionary.intern(null);
     this.#keys = new KeyNumbers(this.#dictionary);
     this.#texts = new TextNumbers(this.#dictionary);
+    this.#values = new FormReader(this.#dictionary, notation);
+    this.#errors = new FormReader(this.#dictionary, notation, (json) => exactError(json, history.style));
+    this.#foundValues = new FormReader(this.#dictionary, notation, (json) => foundOf(json).value);
   }
 
   /**
@@ -153,10 +139,10 @@ export class LineReader {
           if (time === -1) return FALLBACK;
           break;
         case ERROR:
-          error = this.#form(bytes, this.#errors, this.#error);
+          error = this.#form(bytes, this.#errors);
           break;
         default:
-          found = this.#form(bytes, this.#foundValues, (json) => foundOf(json).value);
+          found = this.#form(bytes, this.#foundValues);
           if (found === FALLBACK) return FALLBACK;
       }
       const next = bytes[this.#at++];
@@ -200,13 +186,6 @@ export class LineReader {
     );
     return isAdded ? this.#at : FALLBACK;
   }
-
-  readonly #error: Convert = (json) => {
-    if (json === null) return undefined;
-    const { error, isExact } = importError(json, this.#history.style);
-    if (!isExact) throw new TypeError('the original error has to be kept');
-    return error as unknown as Json;
-  };
 
   /** Skips a record's tag such as `#jepsen.history.Op`. */
   #skipTag(bytes: Buffer): void {
@@ -280,7 +259,7 @@ export class LineReader {
     const value = this.#plain(bytes, pairDepth);
     if (value !== FALLBACK) return value;
     this.#at = start;
-    return this.#form(bytes, this.#values, identity);
+    return this.#form(bytes, this.#values);
   }
 
   /** An integer, a string, a keyword, null or a plain pair. */
@@ -292,8 +271,8 @@ export class LineReader {
     if (this.#isEdn && first === colon) return this.#keyword(bytes, true);
     if (first !== letterN) return FALLBACK;
     const word = this.#isEdn ? 'nil' : 'null';
-    if (bytes.toString('latin1', this.#at, this.#at + word.length) !== word) return FALLBACK;
-    this.#at += word.length;
+    for (let letter = 0; letter < word.length; letter++)
+      if (bytes[this.#at++] !== word.charCodeAt(letter)) return FALLBACK;
     return isEnd(bytes[this.#at]!) ? this.#null : FALLBACK;
   }
 
@@ -351,73 +330,17 @@ export class LineReader {
     return this.#texts.withLastBytes(bytes, hasColon ? start - 1 : start, at, a, b, c);
   }
 
-  /** Parses and converts any other form, and returns its dictionary number. */
-  #form(bytes: Buffer, cache: Map<string, number>, convert: Convert): number {
-    const end = endOfForm(bytes, this.#at);
-    if (end === FALLBACK) return FALLBACK;
-    const text = bytes.toString('utf8', this.#at, end);
-    let id = cache.get(text);
-    if (id === undefined) {
-      requireHeapSpaceForJson(text);
-      try {
-        id = this.#parse(text, convert);
-      } catch {
-        return FALLBACK;
-      }
-      if (id === FALLBACK) return FALLBACK;
-      if (cache.size === maxCacheSize) cache.clear();
-      if (text.length <= maxCachedLength) cache.set(text, id);
-    }
-    this.#at = end;
+  #form(bytes: Buffer, forms: FormReader): number {
+    const id = forms.read(bytes, this.#at);
+    if (id !== FALLBACK) this.#at = forms.end;
     return id;
   }
-
-  #parse(text: string, convert: Convert): number {
-    if (convert === identity) {
-      const list = this.#isEdn ? text.replaceAll(' ', ',') : text;
-      if (integers.test(list)) return this.#dictionary.internCanonical(list);
-      const object = this.#isEdn ? undefined : canonicalFlatObject(text);
-      if (object !== undefined) return this.#dictionary.internCanonical(object);
-    }
-    if (!this.#isEdn) {
-      if (findJsonError(text, maxNesting) !== undefined) return FALLBACK;
-      return this.#dictionary.intern(convert(JSON.parse(text) as Json));
-    }
-    const [form, ...others] = readEdn(text, maxNesting);
-    // Values that only Faultline writes; see imported-value.ts.
-    if (form === undefined || others.length > 0 || text.includes(':faultline/')) return FALLBACK;
-    return this.#dictionary.intern(convert(form));
-  }
 }
 
-/** The content may still be invalid. Escapes and comments are left to the slower reader. */
-function endOfForm(bytes: Buffer, start: number): number {
-  let depth = 0;
-  let inString = false;
-  for (let at = start; ; at++) {
-    const byte = bytes[at]!;
-    if (byte === backslash || (byte === semicolon && !inString)) return FALLBACK;
-    if (byte === quote) inString = !inString;
-    else if (inString) {
-      if (byte < space) return FALLBACK;
-      continue;
-    } else if (byte === openBracket || byte === openBrace || byte === 40) depth++;
-    else if (byte === closeBracket || byte === closeBrace || byte === 41) {
-      if (depth === 0) return at;
-      depth--;
-    } else if (!isEnd(byte)) continue;
-    else if (depth === 0) return at;
-    else if (byte < space) return FALLBACK;
-    else continue;
-    if (depth === 0 && !inString) return at + 1;
-  }
-}
-
-/** Whether a number or a name ends before this byte. */
-function isEnd(byte: number): boolean {
-  return byte <= space || byte === comma || byte === closeBracket || byte === closeBrace;
-}
-
-function identity(json: Json): Json {
-  return json;
+/** Throws if the original has to be kept beside the error. */
+function exactError(json: Json, style: CodeStyle): Json | undefined {
+  if (json === null) return undefined;
+  const { error, isExact } = importError(json, style);
+  if (!isExact) throw new TypeError('the original error has to be kept');
+  return error as unknown as Json;
 }

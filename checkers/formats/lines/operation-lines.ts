@@ -3,7 +3,7 @@
 import { Buffer, isUtf8 } from 'node:buffer';
 import { requireStringSize, textOfBytes } from '../readers/text-of-bytes.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
-import { FALLBACK } from './line-reader.ts';
+import { FALLBACK } from './form-reader.ts';
 
 const newline = 10;
 
