@@ -26,8 +26,11 @@ export function refusedOperation(
   { takesAnyValue = false } = {},
 ): RefusedOperation | undefined {
   const firstOfKinds = operationKinds(history).map(({ first }) => first);
-  const others = invocationsWhere(history, ({ argument }) => !takesAnyValue || argument === 'array');
   const refused = firstRefused(history, refuses, firstOfKinds);
+  const others = invocationsWhere(
+    history,
+    ({ argument, first }) => first < (refused?.id ?? Infinity) && (!takesAnyValue || argument === 'array'),
+  );
   return firstRefused(history, refuses, others, refused?.id) ?? refused;
 }
 

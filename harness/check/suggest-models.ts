@@ -108,8 +108,15 @@ function supportsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
   }
 }
 
+/** Each answer takes a pass over the history for every checker that knows its functions. */
+const knownFitting = new WeakMap<LoadedHistory, readonly string[]>();
+
 /** The models (by name) and workloads (as `--workload` flags) that support every call. */
 function fittingCheckers(loaded: LoadedHistory): readonly string[] {
+  return knownFitting.getOrInsertComputed(loaded, findFittingCheckers);
+}
+
+function findFittingCheckers(loaded: LoadedHistory): readonly string[] {
   const names = models
     .map(({ name }) => name)
     .filter((name) => supportsCalls(loaded, { checker: 'linearizable', model: name }));

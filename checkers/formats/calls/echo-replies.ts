@@ -9,7 +9,8 @@ import type { CallReader } from './known-calls.ts';
  */
 export const echoReplies: CallReader = (loaded) => {
   const { history } = loaded;
-  if (!hasOperation(history, ({ result, isEcho }) => isComposite(result) && !isEcho)) return loaded;
+  if (!hasOperation(history, ({ f, result, isEcho }) => f === 'echo' && isComposite(result) && !isEcho))
+    return loaded;
   const changed = history.changed((op) => {
     if (op.type !== 'ok' || sameValue(op.value, history.value(history.partner(op.index)))) return op;
     const echo = membersOf(op.value)?.find(([name]) => name === 'echo' || name === ':echo');
