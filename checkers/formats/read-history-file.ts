@@ -24,6 +24,7 @@ import { ImportedHistory } from './rules/imported-history.ts';
 import type { CodeStyle } from './rules/imported-value.ts';
 import { withoutNullReads } from './rules/null-reads.ts';
 import { withoutVersions } from './rules/remove-versions.ts';
+import { addFlatRecords, beginsWithFlatRecord } from './scan/json-records.ts';
 import { readSessions } from './sessions/read-sessions.ts';
 import { readTable } from './table/read-table.ts';
 import { assumedReading, withRereading } from './text-readings.ts';
@@ -175,11 +176,25 @@ const lineFormats: Readonly<Record<LineFormatName, new (history: ImportedHistory
   edn: EdnLines,
   'jepsen-log': LogLines,
 };
-/** Readers of whole files, which throw a FormatError or a HistoryFileError. */
+/** Readers of whole files, which throw a FormatError or a HistoryFileError. JSON Lines are read whole if they begin with a flat record. */
 const readers: Readonly<
-  Record<Exclude<FormatName, LineFormatName>, (file: { bytes: Buffer }, history: ImportedHistory) => void>
+  Record<
+    Exclude<FormatName, 'edn' | 'jepsen-log'>,
+    (file: { bytes: Buffer }, history: ImportedHistory) => void
+  >
 > = {
-  json: ({ bytes }, history) => readJsonItems(textOfBytes(bytes), 1, history),
+  jsonl: (file, history) => {
+    if (addFlatRecords(file, history)) return;
+    const lines = new OperationLines(history, new JsonLines(history));
+    for (let at = 0; at < file.bytes.length; at += chunkBytes) {
+      requireHeapSpace(chunkBytes * HEAP_PER_BYTE);
+      lines.push(file.bytes.subarray(at, at + chunkBytes));
+    }
+    lines.end();
+  },
+  json: (file, history) => {
+    if (!addFlatRecords(file, history)) readJsonItems(textOfBytes(file.bytes), 1, history);
+  },
   csv: (file, history) =>
     history.mapping === undefined ? readTable(file, history) : readMappedTable(file.bytes, history),
   text: ({ bytes }, history) => readMappedLines(bytes, history),
@@ -213,6 +228,8 @@ class Source {
   #history: ImportedHistory | undefined;
   #buffer = Buffer.alloc(0);
   #bufferedBytes = 0;
+  /** Whether JSON Lines are buffered for the fast path of flat records. */
+  #hasFlatRecords = false;
 
   constructor(name: string, { format, keyed, strict, keepsFields = false, map }: ReadOptions, size = 0) {
     this.#map = map;
@@ -232,10 +249,14 @@ class Source {
       }
       this.#append(chunk);
       this.#format ??= this.#detectFormat(this.#bufferedBytes >= maxDetectionBytes);
-      // Only a table's fast path needs no string.
-      if (this.#format !== 'csv') requireStringSize(this.#bufferedBytes);
+      // Only these fast paths need no string.
+      if (this.#format === 'csv' || this.#hasFlatRecords) return;
+      requireStringSize(this.#bufferedBytes);
       if (this.#format === undefined || !isLineFormat(this.#format)) return;
-      if (chunk.includes(lineFeed) && !hasCrLines(this.#beginning())) this.#openLines(this.#format);
+      if (!chunk.includes(lineFeed) || hasCrLines(this.#beginning())) return;
+      const isPlainJson = this.#format === 'jsonl' && !this.#keepsFields && this.#map === undefined;
+      this.#hasFlatRecords = isPlainJson && beginsWithFlatRecord(this.#beginning());
+      if (!this.#hasFlatRecords) this.#openLines(this.#format);
     });
   }
 
@@ -293,6 +314,7 @@ class Source {
   }
 
   #endLines(format: LineFormatName): LoadedHistory {
+    if (this.#hasFlatRecords) return this.#endWhole('jsonl');
     const lines = this.#lines ?? this.#openLines(format);
     lines.end();
     return lines.history.endStreamed(format);

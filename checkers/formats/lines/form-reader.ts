@@ -41,6 +41,7 @@ type Convert = (json: Json) => Json | undefined;
 export class FormReader {
   readonly #dictionary: Dictionary;
   readonly #isEdn: boolean;
+  readonly #spansLines: boolean;
   readonly #convert: Convert;
   readonly #cache = new Map<string, number>();
   /** Where the last form ended. */
@@ -50,13 +51,18 @@ export class FormReader {
   /** Whether all numbers in the last form are integers that a double keeps. */
   #hasShortIntegers = true;
 
-  constructor(dictionary: Dictionary, notation: 'json' | 'edn', convert: Convert = (json) => json) {
+  constructor(
+    dictionary: Dictionary,
+    notation: 'json' | 'indented json' | 'edn',
+    convert: Convert = (json) => json,
+  ) {
     this.#dictionary = dictionary;
     this.#isEdn = notation === 'edn';
+    this.#spansLines = notation === 'indented json';
     this.#convert = convert;
   }
 
-  /** The dictionary number of the converted form at `start`, or FALLBACK. The form must end on its line. */
+  /** The dictionary number of the converted form at `start`, or FALLBACK. Only indented JSON may continue on the next line. */
   read(bytes: Buffer, start: number): number {
     this.end = this.#scan(bytes, start);
     if (this.end === FALLBACK) return FALLBACK;
@@ -116,7 +122,8 @@ export class FormReader {
         if (depth === 0) return at;
         if (--depth === 0) return at + 1;
       } else if (depth === 0 && isEnd(byte)) return at;
-      else if (byte < space || byte === backslash || byte === semicolon) return FALLBACK;
+      else if ((byte < space && !this.#spansLines) || byte === backslash || byte === semicolon)
+        return FALLBACK;
     }
     return FALLBACK;
   }

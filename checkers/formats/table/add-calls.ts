@@ -39,6 +39,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     const output = calls.output.size === 0 ? undefined : calls.output.get(call);
     const hasValue = code === typeCode.ok || output !== undefined || !queries.has(f[call]!);
     const own = code === typeCode.ok ? (output ?? value[call]!) : value[call]!;
+    const ownError = code === INVOKE || error.size === 0 ? ABSENT : (error.get(call) ?? ABSENT);
     const isAdded = history.addNumbers(
       -1,
       code,
@@ -46,16 +47,16 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
       time,
       f[call]!,
       key[call]!,
-      node[call] ?? ABSENT,
+      node[call]!,
       hasValue ? own : ABSENT,
-      code === INVOKE || error.size === 0 ? ABSENT : (error.get(call) ?? ABSENT),
+      ownError,
       UNSEEN,
     );
     if (!isAdded) {
       const place = { line: line[call]!, column: 1 };
       throw new FormatError('the operation conflicts with an earlier one from the same client', place);
     }
-    if (code !== INVOKE) withError.delete(call);
+    if (ownError !== ABSENT) withError.delete(call);
     lines[history.builder.length - 1] = line[call]!;
     const ext = calls.ext.size === 0 ? undefined : calls.ext.get(call);
     if (ext !== undefined) history.builder.setLastExt(ext);
@@ -63,7 +64,8 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
   const hasOrderedCalls = !areTiesUnordered(calls, history);
   const events = sortEvents(calls, { hasOrderedCalls });
   history.builder.reserve(events.length);
-  for (const event of events) {
+  for (let at = 0; at < events.length; at++) {
+    const event = events[at]!;
     const call = event >>> 1;
     const name = clientOf[call]!;
     let client = clients.get(name);
@@ -114,8 +116,9 @@ function processOf(client: number): number {
 /** Makes all times relative to the first call. Throws a FormatError. */
 export function makeTimesRelative({ start, end, line }: CallColumns): void {
   const first = start.reduce((min, time) => Math.min(min, time), Infinity);
+  const columns = [start, end];
   for (let call = 0; call < start.length; call++) {
-    for (const times of [start, end]) {
+    for (const times of columns) {
       const time = times[call]! - first;
       if (Number.isSafeInteger(time) || Number.isNaN(time)) times[call] = time;
       else {

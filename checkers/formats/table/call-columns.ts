@@ -10,7 +10,6 @@ export interface CallColumns {
   readonly client: Int32Array;
   readonly f: Int32Array;
   readonly key: Int32Array;
-  /** Empty if the table has no nodes. */
   readonly node: Int32Array;
   readonly value: Int32Array;
   /** The fields that few calls have, by the number of the call. */
@@ -25,14 +24,14 @@ export interface CallColumns {
   readonly end: Float64Array;
 }
 
-export function callColumns(length: number, hasNodes: boolean): CallColumns {
+export function callColumns(length: number): CallColumns {
   const numbers = () => new Int32Array(length);
   return {
     line: numbers(),
     client: numbers(),
     f: numbers(),
     key: numbers(),
-    node: new Int32Array(hasNodes ? length : 0),
+    node: numbers(),
     value: numbers(),
     error: new Map(),
     ext: new Map(),

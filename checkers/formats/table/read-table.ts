@@ -1,7 +1,7 @@
 // Reads histories from tables, such as database, spreadsheet or log exports. With one operation per row, the
 // rows may be in any order, because the times give the order. With one event per row, they are read like lines of JSON.
 
-import { Buffer, isUtf8 } from 'node:buffer';
+import type { Buffer } from 'node:buffer';
 import { requireHeapSpace } from '../../budget/heap-limit.ts';
 import { ABSENT, typeCode } from '../../history/columns.ts';
 import { FormatError } from '../../history/history-file-error.ts';
@@ -13,18 +13,19 @@ import { mapAdvice } from '../records/map-records.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { marks } from '../rules/imported-operation.ts';
 import { importValue } from '../rules/imported-value.ts';
+import { CsvRows } from '../scan/csv-rows.ts';
+import { addScannedCalls } from '../scan/scan-calls.ts';
 import { addCalls, indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, cellValue } from './call-columns.ts';
 import { withoutCommentedRows } from './commented-rows.ts';
 import { sortedIfUnpaired } from './event-rows.ts';
 import { withMeantSpaces } from './meant-spaces.ts';
-import { scanTable } from './scan-table.ts';
 import { callsOf, type TableCall, valuesOf, withAllFields } from './table-calls.ts';
-import { digitsOf, type TimeColumn, type Unit } from './table-columns.ts';
+import { type TimeColumn, type Unit } from './table-columns.ts';
 import { checkExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
 import { firstRows, type Row, rowsOf } from './table-rows.ts';
-import { likelyUnit, TimeReader } from './table-times.ts';
+import { likelyUnit, TimeReader, unitOfTimes } from './table-times.ts';
 import { fieldValue, isPlaceholder } from './table-values.ts';
 
 const expectedColumns =
@@ -36,19 +37,10 @@ const maxHeaderBytes = 2 ** 16;
 /** Heap for each row (measured: 400 to 500). */
 const bytesPerRow = 300;
 
-/**
- * Throws a FormatError or a HistoryFileError. Clears `file.bytes` once they are no longer needed, since the
- * calls take as much memory again.
- */
+/** Throws a FormatError or a HistoryFileError. May clear `file.bytes`. */
 export function readTable(file: { bytes: Buffer }, history: ImportedHistory): void {
   const { notes, reading } = history;
-  const scanned = history.keepsFields ? undefined : scanCalls(file.bytes, history);
-  if (scanned !== undefined) {
-    // Calls that take no time may raise a question, for which the file is read again.
-    if (!scanned.start.some((time, call) => time === scanned.end[call])) file.bytes = Buffer.alloc(0);
-    addCalls(scanned, history);
-    return;
-  }
+  if (!history.keepsFields && addScannedCalls(file, (bytes) => openRows(bytes, history), history)) return;
   const text = wholeText(file.bytes);
   const layout = layoutOf(text);
   if (layout === undefined) throw missingHeaderError(text);
@@ -69,9 +61,9 @@ export function firstSeparator(text: string): string {
   return /[,;\t|]/.exec(text)?.[0] ?? ',';
 }
 
-function scanCalls(bytes: Buffer, history: ImportedHistory): CallColumns | undefined {
-  const layout = isUtf8(bytes) ? layoutOf(bytes.toString('utf8', 0, maxHeaderBytes)) : undefined;
-  return layout && scanTable(bytes, layout, history);
+function openRows(bytes: Buffer, { builder }: ImportedHistory): CsvRows | undefined {
+  const layout = layoutOf(bytes.toString('utf8', 0, maxHeaderBytes));
+  return layout && new CsvRows(bytes, layout, builder.dictionary);
 }
 
 /** Adds operations by their times, whatever their order. Throws a FormatError, or a HistoryFileError. */
@@ -83,7 +75,7 @@ export function addWholeCalls(
   history: ImportedHistory,
 ): void {
   const { start, end } = columns;
-  const times = new TimeReader(start.unit ?? end.unit ?? unitOfTimes(calls, start), hasCommas);
+  const times = new TimeReader(start.unit ?? end.unit ?? unitOfColumn(calls, start), hasCommas);
   history.areSuccessesAssumed = !calls.some(({ type }) => type === 'ok');
   addCalls(columnsOfCalls(calls, values, columns, times, history), history);
 }
@@ -146,12 +138,12 @@ function commasInTimes(
   return undefined;
 }
 
-/** Nanoseconds since the start of a run can have the size of seconds since 1970, but no run takes months. */
-function unitOfTimes(rows: readonly Row[], column: TimeColumn): Unit {
-  const unit = likelyUnit(longestOf(rows, column));
+function unitOfColumn(rows: readonly Row[], column: TimeColumn): Unit {
   const timeOf = ({ cells }: Row): number => Number(cells[column.at]);
-  const distanceNs = (row: Row): number => Math.abs(timeOf(row) - timeOf(rows[0]!)) * 10 ** digitsOf(unit);
-  return rows.some((row) => distanceNs(row) > Number.MAX_SAFE_INTEGER / 2) ? 'ns' : unit;
+  // A date has no distance.
+  const distanceOf = (row: Row): number => Math.abs(timeOf(row) - timeOf(rows[0]!)) || 0;
+  const maxDistance = rows.reduce((max, row) => Math.max(max, distanceOf(row)), 0);
+  return unitOfTimes(longestOf(rows, column), maxDistance);
 }
 
 /** The longest text among the times of a column. It is the best indication of their unit. */
@@ -171,7 +163,7 @@ function columnsOfCalls(
   { notes, keepsFields, builder: { dictionary } }: ImportedHistory,
 ): CallColumns {
   const endOf = ({ cells }: Row): string => cells[end.at] ?? '';
-  const columns = callColumns(calls.length, true);
+  const columns = callColumns(calls.length);
   columns.end.fill(Number.NaN);
   let origin: bigint | undefined;
   for (const [index, call] of calls.entries()) {

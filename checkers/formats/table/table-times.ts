@@ -89,7 +89,9 @@ export function parseDate(text: string): { readonly nanos: bigint; readonly hasZ
   if (whole === undefined) return undefined;
   const day = date.includes('.') ? date.split('.').reverse().join('-') : date.replaceAll('/', '-');
   const millis = Date.parse(`${day}T${minutes}:${seconds}Z`);
-  if (Number.isNaN(millis) || new Date(millis).toISOString().slice(0, 10) !== day) return undefined;
+  const mayOverflow = day.slice(-2) > '28' || minutes >= '24';
+  if (Number.isNaN(millis) || (mayOverflow && new Date(millis).toISOString().slice(0, 10) !== day))
+    return undefined;
   const utcMillis = millis - offsetOf(zone) * 60_000;
   const nanos = BigInt(utcMillis) * 1_000_000n + BigInt(fraction.padEnd(9, '0').slice(0, 9));
   return { nanos, hasZone: zone !== undefined };
@@ -116,4 +118,13 @@ export function likelyUnit(first: string): Unit {
     if (whole > 1e9 * perSecond && whole < 4e9 * perSecond) return unit;
   }
   return whole > 1e9 ? 'ns' : 'ms';
+}
+
+/**
+ * Like {@link likelyUnit}, given the longest text in the column and the largest distance from its first number. Nanoseconds since the
+ * start of a run can have the size of seconds since 1970, but no run takes months.
+ */
+export function unitOfTimes(longest: string, maxDistance: number): Unit {
+  const unit = likelyUnit(longest);
+  return maxDistance * 10 ** digitsOf(unit) > Number.MAX_SAFE_INTEGER / 2 ? 'ns' : unit;
 }

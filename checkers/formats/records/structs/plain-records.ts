@@ -11,7 +11,7 @@ import { unnamedResults } from './unnamed-results.ts';
 import { unusedResults } from './unused-results.ts';
 import { versionedPuts } from './versioned-puts.ts';
 
-/** Each step may rely on those before it. */
+/** Each step may rely on those before it. The fast path in scan/json-records.ts must reject the records that a step changes. */
 const steps: readonly RecordStep[] = [
   nestedStructs,
   kindAsFunction,
