@@ -1,6 +1,6 @@
 // Decides a key-value history. Valid: the verifier accepted a witness. Invalid: a rule or an exhaustive search proved that none exists.
 
-import { checkpointOf } from '../../budget/checkpoint.ts';
+import { BudgetError, checkpointOf } from '../../budget/checkpoint.ts';
 import type { Budget, GaveUp } from '../../checker.ts';
 import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
 import { withOutsideWrites, withoutRevisions, withSkippedWrites, withWeakerReads } from './allow.ts';
@@ -18,7 +18,12 @@ import { verifyKvWitness } from './specification/verify-witness.ts';
 export type Decision = { readonly found: Findings } & (
   | { readonly validity: 'valid'; readonly checked: KvHistory; readonly witness: Witness }
   | { readonly validity: 'invalid'; readonly violations: readonly Finding[] }
-  | { readonly validity: 'unknown'; readonly cause: GaveUp | { readonly rejected: string } }
+  | {
+      readonly validity: 'unknown';
+      readonly cause: GaveUp | { readonly rejected: string };
+      /** The first operation that the search did not get past. */
+      readonly stuckAt?: number | undefined;
+    }
 );
 
 /** `known`: the shapes of violations that must not hide others. Throws a BudgetError if the budget runs out outside the search. */
@@ -37,14 +42,6 @@ export function decide(
     );
     return violations.length === 0 ? undefined : { validity: 'invalid', found: findings, violations };
   };
-  const withoutWitness = (result: Exclude<SearchResult, { kind: 'found' }>, searched: Facts): Decision =>
-    result.kind === 'gave-up'
-      ? { validity: 'unknown', found, cause: result.cause }
-      : {
-          validity: 'invalid',
-          found,
-          violations: [explainDeadEnd(result.deadEnd, searched, allow, found, budget)],
-        };
   let kv: KvHistory = allow.includes('unexpected') ? withOutsideWrites(recording, found) : recording;
   if (allow.includes('unchanged')) kv = withSkippedWrites(kv, found);
   let facts = new Facts(kv, checkpoint);
@@ -54,8 +51,9 @@ export function decide(
     return applyRules(skipped === kv ? facts : new Facts(skipped, checkpoint), allow, findings, budget);
   };
   // A verified witness makes the rules needless, except to count what is allowed and to check that watches caught up.
-  let needsRules =
-    allow.length === 0 && facts.contradictions.length === 0 && timedOutFinalPhase(history) === undefined;
+  // An alternative reading is tried after a violation, which the rules will most likely find again.
+  const isLikelyValid = facts.contradictions.length === 0 && recording.reading.assumed.length === 0;
+  let needsRules = allow.length === 0 && isLikelyValid && timedOutFinalPhase(history) === undefined;
   if (!needsRules) {
     const isOrdered = applyAllRules(found);
     const violation = invalid(found);
@@ -66,7 +64,25 @@ export function decide(
     if (needsRules) facts = new Facts((kv = checked), checkpoint);
   }
   const search = new WitnessSearch(facts, allow, budget);
-  let witness = search.quickly();
+  const gaveUp = (cause: GaveUp): Decision => {
+    const id = kv.calls[search.stuckAt ?? -1]?.id;
+    return { validity: 'unknown', found, cause, stuckAt: id === -1 ? undefined : id };
+  };
+  const withoutWitness = (result: Exclude<SearchResult, { kind: 'found' }>, searched: Facts): Decision =>
+    result.kind === 'gave-up'
+      ? gaveUp(result.cause)
+      : {
+          validity: 'invalid',
+          found,
+          violations: [explainDeadEnd(result.deadEnd, searched, allow, found, budget)],
+        };
+  let witness: Witness | undefined;
+  try {
+    witness = search.quickly();
+  } catch (error) {
+    if (error instanceof BudgetError) return gaveUp(error.reason);
+    throw error;
+  }
   let rejected = witness && verifyKvWitness(kv, witness, allow, checkpoint);
   if (witness === undefined || rejected !== undefined) {
     const findings = allow.length === 0 ? found : new Findings(history, scale, known);

@@ -1,5 +1,6 @@
 // Explains a history that the search refuted and no rule did, from the point at which the search got furthest.
 
+import { BudgetError, checkpointOf } from '../../budget/checkpoint.ts';
 import type { Budget } from '../../checker.ts';
 import { operationRef } from '../../operation-reference.ts';
 import { Facts } from './facts/facts.ts';
@@ -54,11 +55,7 @@ export function explainDeadEnd(
     element: 'the result',
     fault: 'unexpected',
   };
-  const isValid = (changed: KvHistory, allowed: readonly string[]): boolean => {
-    const witness = new WitnessSearch(new Facts(changed), allowed, budget).quickly();
-    return witness !== undefined && verifyKvWitness(changed, witness, allowed) === undefined;
-  };
-  if (!allow.includes('unchanged') && isValid(kv, [...allow, 'unchanged'])) {
+  if (!allow.includes('unchanged') && isQuicklyValid(kv, [...allow, 'unchanged'], budget)) {
     const because = [
       'the history would be valid if a write of the current value could keep its version; if the store skips such writes, use --allow unchanged',
     ];
@@ -67,7 +64,7 @@ export function explainDeadEnd(
   }
   if (call === undefined || (call.outcome !== 'rejected' && call.entries === undefined)) return finding;
   const isValidWith = (replacement: readonly KvCall[]): boolean =>
-    isValid({ ...kv, calls: kv.calls.toSpliced(step.call, 1, ...replacement) }, allow);
+    isQuicklyValid({ ...kv, calls: kv.calls.toSpliced(step.call, 1, ...replacement) }, allow, budget);
   const isRejection = call.outcome === 'rejected';
   if (!isValidWith(isRejection ? [] : [{ ...call, revision: undefined, isAtomic: false, mayBeStale: true }]))
     return finding;
@@ -90,4 +87,16 @@ export function explainDeadEnd(
       };
   found.add(isRejection ? 'spurious' : isSnapshot ? 'inconsistent' : 'stale', () => named);
   return named;
+}
+
+/** One linear pass. False if the budget runs out, which must cost only a detail of the explanation, and not the verdict. */
+function isQuicklyValid(kv: KvHistory, allow: readonly string[], budget: Budget): boolean {
+  const checkpoint = checkpointOf(budget);
+  try {
+    const witness = new WitnessSearch(new Facts(kv, checkpoint), allow, budget).quickly();
+    return witness !== undefined && verifyKvWitness(kv, witness, allow, checkpoint) === undefined;
+  } catch (error) {
+    if (error instanceof BudgetError) return false;
+    throw error;
+  }
 }

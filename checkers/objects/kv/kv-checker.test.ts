@@ -395,6 +395,19 @@ describe('the result', () => {
     });
   });
 
+  it('says how far the search got, whenever its time runs out', async () => {
+    const history = historyOf(Array.from({ length: 1200 }, (_, n) => put('x', n, n + 1)));
+    const summaries = new Set<string>();
+    for (let polls = 2; polls < 10; polls++) {
+      let left = polls;
+      const result = await kvChecker().check(history, { giveUp: () => (--left > 0 ? undefined : 'time') });
+      summaries.add(result.summary);
+    }
+    expect(summaries).toContain(
+      'the check of the kv ran out of time; the search got as far as operation 1000, 41% of the way through the history',
+    );
+  });
+
   it('is unknown if the check is interrupted', async () => {
     expect(await check(valid, budget({ interrupted: () => true }))).toEqual({
       validity: 'unknown',

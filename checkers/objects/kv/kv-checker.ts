@@ -1,7 +1,7 @@
 // The checker of key-value stores: reads the history, decides it, and reports the result.
 
 import { BudgetError, checkpointOf } from '../../budget/checkpoint.ts';
-import type { Budget, Checker, CheckResult } from '../../checker.ts';
+import type { Budget, Checker, CheckResult, GaveUp } from '../../checker.ts';
 import type { Counterexample } from '../../counterexample.ts';
 import { requireEvidence } from '../../evidence/evidence.ts';
 import { phases } from '../../faults/fault-spans.ts';
@@ -111,8 +111,9 @@ function resultOf(
     };
   }
   if (decision.validity === 'unknown') {
-    const { cause } = decision;
-    if (typeof cause === 'string') return { ...gaveUp(cause, budget), details };
+    const { cause, stuckAt } = decision;
+    if (typeof cause === 'string')
+      return { ...gaveUp(cause, budget, progressText(recording, stuckAt)), details };
     return {
       validity: 'unknown',
       summary: `the verifier rejected the order that the checker found: ${cause.rejected}`,
@@ -125,11 +126,17 @@ function resultOf(
   return requireEvidence({ validity: 'valid', ...summarized, details }, () => countKvWrites(recording));
 }
 
-function gaveUp(cause: NonNullable<ReturnType<Budget['giveUp']>>, budget: Budget): CheckResult {
+function progressText({ history }: Recording, stuckAt: number | undefined): string {
+  if (stuckAt === undefined) return '';
+  const percent = Math.floor((100 * stuckAt) / history.length);
+  return `; the search got as far as ${operationRef(stuckAt)}, ${percent}% of the way through the history`;
+}
+
+function gaveUp(cause: GaveUp, budget: Budget, progress = ''): CheckResult {
   if (cause === 'interrupted')
     return { validity: 'unknown', summary: 'the check of the kv was interrupted', lacks: [] };
   const limit = budget.allowance?.(cause);
-  const summary = `the check of the kv ran out of ${cause}${limit === undefined ? '' : ` (${limit})`}`;
+  const summary = `the check of the kv ran out of ${cause}${limit === undefined ? '' : ` (${limit})`}${progress}`;
   return {
     validity: 'unknown',
     summary,

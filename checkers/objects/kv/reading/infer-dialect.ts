@@ -23,7 +23,8 @@ export function inferDialect(
     for (const message of events) for (const event of message.events) visit(event);
   };
   const inferred = versionMeaning(calls, numberOf);
-  const meaning = inferred === 'revision' && reading.assumes('counters') ? 'own' : inferred;
+  const isInDoubt = inferred === 'revision' && (reading.settled.counters === true || mayCountWrites(calls));
+  const meaning = isInDoubt && reading.assumes('counters') ? 'own' : inferred;
   const isRevisionOf = (version: Version | undefined, revision: number | undefined): boolean =>
     meaning === 'revision' && isRevision(version) && numberOf(version) === revision;
   const seen = { count: 0, areNumbers: true, min: Infinity, hasZero: false };
@@ -124,6 +125,14 @@ function versionMeaning(calls: readonly KvCall[], numberOf: (revision: Revision)
   // The counter of a single key can equal the revision by coincidence.
   if (!differs && keysWithVersions.size > 1) return 'revision';
   return readsHaveRevisions && !readsHaveVersions && !writesHaveRevisions ? 'renamed' : 'own';
+}
+
+/** False if a read returned a version above the number of its key's writes. That saves reading the history again to find out. */
+function mayCountWrites(calls: readonly KvCall[]): boolean {
+  const writes = new Map<string, number>();
+  for (const { changes } of calls) for (const { key } of changes) writes.set(key, (writes.get(key) ?? 0) + 1);
+  const isTooHigh = ({ key, version }: Entry): boolean => Number(version) > (writes.get(key) ?? 0);
+  return !calls.some(({ entries }) => entries?.some(isTooHigh));
 }
 
 function translate(entry: Versioned, meaning: Meaning, numberOf: (revision: Revision) => number): void {

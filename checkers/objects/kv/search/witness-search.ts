@@ -37,6 +37,8 @@ export class WitnessSearch {
   readonly #budget: Budget;
   readonly #orders: (readonly Step[])[] = [];
   #unsolved: readonly Component[];
+  /** For each component without an order: the latest step that a search has reached. */
+  readonly #furthest = new Map<Component, Step>();
 
   constructor(facts: Facts, allow: readonly string[], budget: Budget) {
     this.#facts = facts;
@@ -48,7 +50,23 @@ export class WitnessSearch {
     this.#unsolved = this.#steps.components;
   }
 
-  /** One pass in about linear time. Undefined if it is not enough. */
+  /** The index of the first call that no search has got past; undefined if there is none yet, or it is a revision without a call. */
+  get stuckAt(): number | undefined {
+    const [first] = [...this.#furthest.values()].sort((a, b) => a.deadline - b.deadline);
+    return first === undefined || first.call === -1 ? undefined : first.call;
+  }
+
+  #reach(component: Component, step: Step | undefined): void {
+    if (step !== undefined && step.deadline > (this.#furthest.get(component)?.deadline ?? -1))
+      this.#furthest.set(component, step);
+  }
+
+  #solve(component: Component, order: readonly Step[]): void {
+    this.#orders.push(order);
+    this.#furthest.delete(component);
+  }
+
+  /** One pass in about linear time. Undefined if it is not enough. Throws a BudgetError. */
   quickly(): Witness | undefined {
     this.#unsolved = this.#unsolved.filter((each) => !this.#runInWindows(each));
     return this.#unsolved.length === 0 ? this.#witness() : undefined;
@@ -69,13 +87,15 @@ export class WitnessSearch {
         for (const strategy of retreat === 0 && marks.length > 1 ? strategies.slice(0, 1) : strategies) {
           const effort = { strategy, goal, maxIdleMoves: initialIdleMoves, budget: this.#budget };
           at.undo(marks.at(-1) as Mark);
-          const { kind } = depthFirst(at, moves, this.#exact, effort);
-          if (kind === 'found' || kind === 'gave-up') return kind === 'found';
+          const outcome = depthFirst(at, moves, this.#exact, effort);
+          if (!('deadEnd' in outcome)) return outcome.kind === 'found';
+          this.#reach(component, outcome.deadEnd.step);
         }
       }
       return false;
     };
     while (!at.isComplete) {
+      this.#reach(component, component.byDeadline[at.urgent]);
       // The search of one window may be too short to poll the budget.
       const reason = marks.length > 1 ? this.#budget.giveUp(0) : undefined;
       if (reason !== undefined) throw new BudgetError(reason);
@@ -85,7 +105,7 @@ export class WitnessSearch {
       }
       marks.push(at.mark());
     }
-    this.#orders.push(at.trail);
+    this.#solve(component, at.trail);
     return true;
   }
 
@@ -148,7 +168,8 @@ export class WitnessSearch {
       maxIdleMoves,
       budget: this.#budget,
     });
-    if (outcome.kind === 'found' && strategy !== 'lenient') this.#orders.push(at.trail);
+    if ('deadEnd' in outcome && strategy !== 'lenient') this.#reach(component, outcome.deadEnd.step);
+    if (outcome.kind === 'found' && strategy !== 'lenient') this.#solve(component, at.trail);
     else at.undo(start);
     return outcome;
   }
