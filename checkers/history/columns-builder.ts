@@ -47,8 +47,8 @@ export function missingInvocationAdvice(hasInvocations: boolean): string {
     : `${rule}; if a record is a whole operation, name its time fields start and end`;
 }
 
-/** In ops. */
-const INITIAL_CAPACITY = 1024;
+/** In ops. The online checker builds thousands of short histories. */
+const INITIAL_CAPACITY = 64;
 
 /** An op that breaks a rule throws a HistoryError and changes nothing. */
 export class ColumnsBuilder {

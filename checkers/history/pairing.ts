@@ -13,7 +13,7 @@ export type BrokenRule = 'time goes back' | 'open' | 'retired' | 'without invoca
 
 export class Pairing {
   /** By process: the index of its open operation, IDLE or RETIRED. */
-  #states = new Int32Array(256).fill(IDLE);
+  #states = new Int32Array(16).fill(IDLE);
   readonly #highStates = new Map<number, number>();
   #highest = -1;
   /** By f: a phase mark may lie between the two ends of a fault and must not separate them. */

@@ -9,7 +9,7 @@ import { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
 import { fromAnyState } from '../linearizability/any-state.ts';
 import { explain } from '../linearizability/explain/explain.ts';
-import { partition } from '../linearizability/partition.ts';
+import { partition, withoutRepetitions } from '../linearizability/partition.ts';
 import { decideKey } from '../linearizability/portfolio.ts';
 import { shrink } from '../linearizability/shrink/shrink.ts';
 import { suffix } from '../linearizability/shrink/subhistories.ts';
@@ -44,11 +44,12 @@ interface KeyState {
  */
 const EAGER_CHECK_OPS = 16;
 /**
- * Keys with unchecked completions are also checked once per second of history, up to a total number of ops,
- * so that checking does not slow down the run.
+ * Keys with unchecked completions are also checked once per second of history, as far as an allowance of ops lasts. It starts full, and
+ * grows with each op and each second, so that the total work stays linear in the length of the history.
  */
 const SECOND_NS = 1e9;
-const MAX_OPS_PER_SECOND = 100_000;
+const MAX_ALLOWANCE = 200_000;
+const ALLOWANCE_PER_SECOND = 1_000;
 const SHRINK_MS = 1_000;
 
 /**
@@ -62,13 +63,16 @@ export class OnlineChecker<State> implements LiveChecker {
   readonly #unchecked = new Set<KeyState>();
   #verdict: OnlineVerdict = { validity: 'valid so far', sentence: 'no violation so far' };
   #size = 0;
-  #opsAllowance = 0;
+  /** The size beyond which older ops are dropped. */
+  #maxSize: number;
+  #opsAllowance = MAX_ALLOWANCE;
   #nextSweepAt = SECOND_NS;
   #isStopped = false;
 
   constructor(model: CustomModel<State>, options: OnlineOptions = {}) {
     this.#model = completeModel(model);
     this.#options = { configurations: 10_000, kept: 50_000, sweepAlways: false, ...options };
+    this.#maxSize = this.#options.kept;
   }
 
   /** The number of ops held. */
@@ -86,7 +90,8 @@ export class OnlineChecker<State> implements LiveChecker {
     const keyState = this.#stateOf(this.#model.keyed ? op.key : undefined);
     if (this.#model.isKeyedByDefault && this.#keys.size > 1) return this.#stop('unknown', keyedQuestion);
     keyState.ops.push(op);
-    if (++this.#size > this.#options.kept) this.#dropOlderOps();
+    this.#opsAllowance++;
+    if (++this.#size > this.#maxSize) this.#dropOlderOps();
     if (op.type !== 'invoke') {
       this.#unchecked.add(keyState);
       const isDue = ++keyState.unchecked * 3 >= keyState.ops.length - EAGER_CHECK_OPS;
@@ -94,16 +99,14 @@ export class OnlineChecker<State> implements LiveChecker {
     }
     if (op.time >= this.#nextSweepAt) {
       this.#nextSweepAt = op.time + SECOND_NS;
-      this.#opsAllowance = Math.min(this.#opsAllowance, this.#options.kept) + MAX_OPS_PER_SECOND;
+      this.#opsAllowance = Math.min(this.#opsAllowance + ALLOWANCE_PER_SECOND, MAX_ALLOWANCE);
       this.#sweep();
     }
   }
 
   /** The verdict on all ops so far; more may follow. */
   finish(): OnlineVerdict {
-    this.#opsAllowance = Infinity;
-    this.#sweep();
-    this.#opsAllowance = 0;
+    for (const keyState of this.#unchecked) if (!this.#isStopped) this.#checkKey(keyState);
     return this.#verdict;
   }
 
@@ -123,8 +126,9 @@ export class OnlineChecker<State> implements LiveChecker {
 
   #sweep(): void {
     for (const keyState of this.#unchecked) {
+      if (this.#isStopped || this.#opsAllowance <= 0) return;
+      // A large key overdraws the allowance, which delays the next checks.
       this.#opsAllowance -= keyState.ops.length;
-      if (this.#opsAllowance < 0 || this.#isStopped) return;
       this.#checkKey(keyState);
     }
   }
@@ -139,7 +143,7 @@ export class OnlineChecker<State> implements LiveChecker {
     const history = this.#model.readsFields === true ? recorded.withFields() : recorded;
     const limits = { budget: budget({}), configurations: this.#options.configurations };
     if (cut !== undefined) {
-      const operations = suffix(this.#model, history.operations(), cut);
+      const operations = suffix(this.#model, withoutRepetitions(this.#model, history.operations()), cut);
       const anyState = fromAnyState(this.#model);
       if (anyState && decideKey(subhistoryOf(anyState, operations), limits).decision.validity === 'invalid')
         this.#stop(
@@ -193,6 +197,8 @@ export class OnlineChecker<State> implements LiveChecker {
         this.#size += keyState.ops.length;
       }
     }
+    // With many small keys or unknown outcomes, little can be dropped, and trying again at each op would take quadratic time.
+    this.#maxSize = Math.min(Math.max(kept, 1.25 * this.#size), 10 * kept);
     if (this.#size > 10 * kept) this.#stop('unknown', 'too many operations to check during the run');
   }
 
