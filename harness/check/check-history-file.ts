@@ -8,6 +8,7 @@ import {
   readFileForConversion,
   readForConversion,
 } from '../../checkers/formats/read-history-file.ts';
+import { readTransactionLines } from '../../checkers/formats/read-transaction-lines.ts';
 import { nameTransactions } from '../../checkers/formats/records/name-transactions.ts';
 import type { ConsistencyChecker, ObjectChecker, ObjectCheckerName } from '../../checkers/registry.ts';
 import { UsageError } from '../core/errors.ts';
@@ -80,8 +81,10 @@ async function checkLargeTransactionFile(
   const { read, allow, map, assume } = options;
   const needsHistory = read.keyed === true || (read.format ?? allow ?? map ?? assume) !== undefined;
   if (needsHistory || statSync(path).size <= largeFileBytes) return undefined;
+  const lines = await readTransactionLines(path);
+  if (lines === undefined) return undefined;
   const { checkTransactionLines } = await import('./check-transaction-file.ts');
-  return checkTransactionLines(path, options, listener);
+  return checkTransactionLines(path, lines, options, listener);
 }
 
 /** Throws a UsageError if several models fit. */

@@ -5,7 +5,6 @@ import { requireEvidence } from '../../checkers/evidence/evidence.ts';
 import { phases } from '../../checkers/faults/fault-spans.ts';
 import { withAssumedOutcomes } from '../../checkers/formats/calls/assumed-outcomes.ts';
 import { failedTimeouts } from '../../checkers/formats/calls/failed-timeouts.ts';
-import { readTransactionLines } from '../../checkers/formats/read-transaction-lines.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
@@ -18,6 +17,7 @@ import type { IsolationAnalysis } from '../../checkers/transactions/isolation-an
 import { type Level, levels } from '../../checkers/transactions/levels.ts';
 import { TransactionError } from '../../checkers/transactions/micro-operation.ts';
 import { historyOfEvents } from '../../checkers/transactions/reader/event-columns.ts';
+import type { TransactionLines } from '../../checkers/transactions/reader/transaction-line-reader.ts';
 import { setInitial, tableOfHistory } from '../../checkers/transactions/table-of-history.ts';
 import type { TransactionTable } from '../../checkers/transactions/transaction-table.ts';
 import {
@@ -40,17 +40,15 @@ import { suggestIndefinite } from './suggest-indefinite.ts';
 import { refuseOrders } from './unused-options.ts';
 
 /**
- * Checks a large JSON Lines file without loading the whole history. Undefined if it has no transactions, or if another reading of the
- * whole file may explain its violation.
+ * Checks a large JSON Lines file without loading the whole history. Undefined if another reading of the whole file
+ * may explain its violation.
  */
 export async function checkTransactionLines(
   path: string,
+  { table, events, cutLine }: TransactionLines,
   options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<TestRun | undefined> {
-  const lines = await readTransactionLines(path);
-  if (lines === undefined) return undefined;
-  const { table, events, cutLine } = lines;
   setInitial(table, initialOf(options, listener));
   rejectInitialList(table, options);
   const analysis = checkTransactions(table, isolationLevel(options), budgetOf(options, listener));

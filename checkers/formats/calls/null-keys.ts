@@ -2,7 +2,6 @@
 
 import { ABSENT } from '../../history/columns.ts';
 import type { History } from '../../history/history.ts';
-import { isPair } from '../../history/keys.ts';
 import {
   completionsWhere,
   hasOperation,
@@ -103,8 +102,12 @@ function hasCall(history: History, f: string, test: (argument: ValueForm) => boo
 /** The cas calls from or to null. */
 function casWithNull(history: History): { readonly id: number; readonly pair: readonly Json[] }[] {
   const invocations = invocationsWhere(history, ({ f, argument }) => f === 'cas' && argument === 'array');
-  return [...invocations].flatMap((id) => {
-    const pair = history.value(id);
-    return isPair(pair) && pair.includes(null) ? { id, pair } : [];
-  });
+  const { columns, dictionary } = history.raw;
+  const nulls = [ABSENT, dictionary.intern(null)];
+  const hasNull = (pair: number): boolean =>
+    nulls.includes(dictionary.member(pair, 0)) || nulls.includes(dictionary.member(pair, 1));
+  return Array.from(
+    invocations.filter((id) => hasNull(columns.value[id]!)),
+    (id) => ({ id, pair: history.value(id) as readonly Json[] }),
+  );
 }
