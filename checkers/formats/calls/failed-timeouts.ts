@@ -13,7 +13,8 @@ export const failedTimeouts: CallReader = (loaded, { reading, skipResults }) => 
     const error = history.type(end) === 'fail' && !history.isNemesis(end) ? history.error(end) : undefined;
     if (error === undefined || history.found(end) !== undefined || !mayBeUnanswered(meaningOf(error)))
       return [];
-    return isRead(history.op(history.partner(end))) ? [] : [{ end, error }];
+    const hasNoEffect = history.f(end) === 'list' || isRead(history.op(history.partner(end)));
+    return hasNoEffect ? [] : [{ end, error }];
   });
   if (timeouts.length === 0 || phases(history).length > 0) return loaded;
   const indefinite = timeouts

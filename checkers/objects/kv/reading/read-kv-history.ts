@@ -263,16 +263,16 @@ class Reader {
 
   #readGet(key: string, reply: Reply): Snapshot {
     const { value, version, modRevision } = reply;
-    const revision = this.#returned(reply.revision);
     const token = version ?? modRevision;
     if (value === undefined) {
       const hasToken = token !== undefined && token !== '' && Number(token) !== 0;
       if (hasToken && this.#reading.assumes('valuelessGets'))
-        return { revision, entries: [this.#entryOf(key, reply)] };
+        return { revision: this.#returned(reply.revision), entries: [this.#entryOf(key, reply)] };
       if (hasToken) this.#onUnchecked('version of an absent key');
       // A client in Go returns 0 if it found nothing.
-      return { revision: revision || undefined, entries: none };
+      return { revision: this.#number(reply.revision) || undefined, entries: none };
     }
+    const revision = this.#returned(reply.revision);
     if (revision !== undefined && token === undefined && this.#reading.assumes('keyRevisions'))
       return { revision: undefined, entries: [{ key, value, version, modRevision: revision }] };
     return { revision, entries: [this.#entryOf(key, reply)] };

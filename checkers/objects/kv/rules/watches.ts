@@ -13,8 +13,10 @@ export class CheckedWatch {
   readonly #written: readonly KnownChange[];
   readonly #allow: readonly string[];
   readonly #found: Findings;
-  /** By revision and key: the first delivery of an event. */
-  readonly #delivered = new Map<string, Delivery>();
+  /** By revision: its first event. */
+  readonly #firstAt = new Map<number, Delivery>();
+  /** By revision and key: the first delivery of each further event. Only a batch has those. */
+  readonly #further = new Map<string, Delivery>();
   #lastEvent: Delivery | undefined;
   #progress: Delivery | undefined;
   /** One violation often causes others, so only the first one of a watch is reported. */
@@ -31,14 +33,13 @@ export class CheckedWatch {
   /** `invocationOf`: when the write of a change began; -1 if its write is not known. */
   check(invocationOf: (change: KnownChange) => number): void {
     const faults: WatchFault[] = [];
-    const firstAt = new Map<number, Delivery>();
     const ends = this.watch.stretches.map(({ start: first, openedAt, messages }) => {
       const owed =
         openedAt === undefined ? undefined : this.#written.find((each) => invocationOf(each) > openedAt);
       const start = Math.min(first, owed?.revision ?? Infinity);
       for (const message of messages) {
         for (const event of message.events)
-          this.#onEvent({ message, revision: event.revision, event }, event, firstAt, faults);
+          this.#onEvent({ message, revision: event.revision, event }, event, faults);
         if (message.progress !== undefined)
           this.#onProgress({ message, revision: message.progress, event: undefined }, faults);
       }
@@ -68,12 +69,7 @@ export class CheckedWatch {
     );
   }
 
-  #onEvent(
-    delivery: Delivery,
-    event: WatchEvent,
-    firstAt: Map<number, Delivery>,
-    faults: WatchFault[],
-  ): void {
+  #onEvent(delivery: Delivery, event: WatchEvent, faults: WatchFault[]): void {
     const { revision, message } = delivery;
     const at = this.deliveries.push(delivery) - 1;
     const found = this.#found;
@@ -87,14 +83,14 @@ export class CheckedWatch {
     if (!event.key.startsWith(this.watch.prefix)) return add('unexpected', '');
     if (revision < (this.watch.from ?? revision)) add('early', '');
     const [last, progress] = [this.#lastEvent, this.#progress];
-    const earlier = this.#delivered.get(`${revision} ${event.key}`);
+    const earlier = this.#deliveryOf(revision, event.key);
     // A watch that goes back repeats events: that is a matter of order unless one of the two is allowed.
     const isAllowedRepeat =
       earlier !== undefined && (this.#allow.includes('duplicated') || this.#allow.includes('unordered'));
     if (last !== undefined && revision < last.revision && !isAllowedRepeat)
       add('unordered', ` after revision ${found.revision(last.revision)}`, last);
     if (earlier !== undefined) return add('duplicated', ' twice', earlier);
-    const first = firstAt.get(revision) ?? delivery;
+    const first = this.#firstAt.get(revision) ?? delivery;
     if (first.message !== message) add('split', ' in a later response than the rest of that revision', first);
     if (progress !== undefined && revision <= progress.revision)
       add(
@@ -102,9 +98,14 @@ export class CheckedWatch {
         ` after it had reported progress to revision ${found.revision(progress.revision)}`,
         progress,
       );
-    firstAt.set(revision, first);
-    this.#delivered.set(`${revision} ${event.key}`, delivery);
+    if (first === delivery) this.#firstAt.set(revision, delivery);
+    else this.#further.set(`${revision} ${event.key}`, delivery);
     if (revision > (last?.revision ?? -Infinity)) this.#lastEvent = delivery;
+  }
+
+  #deliveryOf(revision: number, key: string): Delivery | undefined {
+    const first = this.#firstAt.get(revision);
+    return first === undefined || first.event?.key === key ? first : this.#further.get(`${revision} ${key}`);
   }
 
   #onProgress(delivery: Delivery, faults: WatchFault[]): void {
@@ -132,7 +133,7 @@ export class CheckedWatch {
     ) {
       const change = this.#written[i] as KnownChange;
       const { revision, key, by } = change;
-      if (this.#delivered.has(`${revision} ${key}`)) continue;
+      if (this.#deliveryOf(revision, key) !== undefined) continue;
       const isPassed = (each: Delivery): boolean =>
         revision < reached ? each.event !== undefined && each.revision > revision : each.revision >= revision;
       while (!isPassed(this.deliveries[at] as Delivery) && at < this.deliveries.length - 1) at++;
