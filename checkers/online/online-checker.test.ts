@@ -3,6 +3,7 @@ import { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
 import { counter } from '../objects/counter/counter-model.ts';
 import { casRegister } from '../objects/register/cas-register-model.ts';
+import { set } from '../objects/set/set-model.ts';
 import { OnlineChecker } from './online-checker.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -26,6 +27,13 @@ it('does not take a repeated argument for a result after older ops were dropped'
     Array.from({ length: 40 }, () => ({ f: 'add', value: 1 })),
   );
   expect(checker.finish().validity).toBe('valid so far');
+});
+
+it('keeps all ops of a set, so it finds that an early element is lost', () => {
+  const checker = new OnlineChecker(set(), { kept: 20 });
+  const elements = Array.from({ length: 40 }, (_, element) => element);
+  feed(checker, [...elements.map((value) => ({ f: 'add', value })), { f: 'read', value: elements.slice(1) }]);
+  expect(checker.finish().validity).toBe('invalid');
 });
 
 it('does not check a long key again in each second', () => {

@@ -28,6 +28,9 @@ export interface OnlineOptions {
   readonly sweepAlways?: boolean;
 }
 
+/** These keep all their ops. From an unknown state, only the general search applies, which copies all elements at each step. */
+const growingModels: readonly string[] = ['set', 'list'];
+
 /** The recent ops of one key. */
 interface KeyState {
   readonly key: string | undefined;
@@ -179,7 +182,8 @@ export class OnlineChecker<State> implements LiveChecker {
    */
   #dropOlderOps(): void {
     const { kept } = this.#options;
-    if (fromAnyState(this.#model) !== undefined) {
+    const isGrowing = this.#model.type !== undefined && growingModels.includes(this.#model.name);
+    if (!isGrowing && fromAnyState(this.#model) !== undefined) {
       this.#size = 0;
       for (const keyState of this.#keys.values()) {
         const half = keyState.ops.length >>> 1;
