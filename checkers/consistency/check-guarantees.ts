@@ -9,64 +9,83 @@ import {
   type SessionGuarantee,
   sessionGuarantees,
 } from '../guarantees.ts';
-import { keepsGuarantees } from './keeps-guarantees.ts';
+import { progressText } from '../transactions/isolation-analysis.ts';
+import { type ShouldStop, shareOf, stopConditionOf } from '../transactions/work-limit.ts';
+import { decideRules, type Rules } from './decide-rules.ts';
 import type { Objects } from './objects.ts';
-import { decideSequential } from './sequential.ts';
 
-/** `isPartial` means that the history is truncated, so no guarantee can be shown to hold. */
-export function checkGuarantees(objects: Objects, isPartial: boolean, budget: Budget): GuaranteeVerdicts {
-  const verdicts = checkKnownReads(objects, isPartial, budget);
+interface Limits {
+  readonly shouldStop: ShouldStop;
+  readonly requested: Guarantee | undefined;
+}
+
+/**
+ * `isPartial` means that the history is truncated, so no guarantee can be shown to hold. Only the `requested` guarantee may use the
+ * whole budget.
+ */
+export function checkGuarantees(
+  objects: Objects,
+  isPartial: boolean,
+  budget: Budget,
+  requested?: Guarantee,
+): GuaranteeVerdicts {
+  const limits = { shouldStop: stopConditionOf(budget), requested };
+  const verdicts = checkKnownReads(objects, isPartial, limits);
   const guessed = objects.withDeletes?.();
   if (typeof guessed !== 'object') return verdicts;
-  const ofGuess = checkKnownReads({ ...guessed, isGuess: true }, isPartial, budget);
+  const ofGuess = checkKnownReads({ ...guessed, isGuess: true }, isPartial, limits);
   const shown = guarantees.filter(
     (name) => verdicts[name].verdict === 'unknown' && ofGuess[name].verdict === 'holds',
   );
   return { ...verdicts, ...Object.fromEntries(shown.map((name) => [name, ofGuess[name]])) };
 }
 
-function checkKnownReads(objects: Objects, isPartial: boolean, budget: Budget): GuaranteeVerdicts {
+function checkKnownReads(objects: Objects, isPartial: boolean, limits: Limits): GuaranteeVerdicts {
   // A value that was never written fits no order of the writes.
   const verdicts =
     objects.reads.anomalies.names.length > 0
       ? everyVerdict({ verdict: 'broken' })
-      : checkFromAnyStart(objects, budget);
+      : checkFromAnyStart(objects, limits);
   const reason = objects.caveat ?? (isPartial ? 'the history is partial' : undefined);
   // A guarantee that part of the history violates is violated by all of it, but one that holds there may not
   // hold elsewhere.
   return reason === undefined ? verdicts : downgrade('holds', verdicts, reason);
 }
 
-function checkFromAnyStart(objects: Objects, budget: Budget): GuaranteeVerdicts {
-  const verdicts = checkReads(objects, budget);
+function checkFromAnyStart(objects: Objects, limits: Limits): GuaranteeVerdicts {
+  const verdicts = checkReads(objects, limits);
   if (objects.anyStart === undefined || objects.anyStart.size === 0) return verdicts;
   return downgrade('broken', verdicts, 'a value may predate the history');
 }
 
-function checkReads({ table, reads, inOrder, kind, isGuess }: Objects, budget: Budget): GuaranteeVerdicts {
-  const shouldStop = (): boolean => budget.giveUp(0) !== undefined;
-  const check = (subset: readonly SessionGuarantee[]): GuaranteeVerdict => {
-    const holds = keepsGuarantees(table, reads, subset, inOrder, shouldStop);
-    if (holds === undefined) return { verdict: 'unknown', reason: 'time ran out' };
-    return { verdict: holds ? 'holds' : 'broken' };
+function checkReads(objects: Objects, { shouldStop, requested }: Limits): GuaranteeVerdicts {
+  const { table, kind, isGuess } = objects;
+  const check = (rules: Rules, isNeeded: boolean): GuaranteeVerdict => {
+    const decision = decideRules(objects, rules, isNeeded ? shouldStop : shareOf(table, shouldStop));
+    if (decision.verdict !== 'unknown') return { verdict: decision.verdict };
+    const reason = shouldStop(0)
+      ? `the check ran out of time${progressText(table, decision, 'operations')}`
+      : 'the search is long; use --consistency LEVEL to check one';
+    return { verdict: 'unknown', reason };
   };
-  const causal = check(sessionGuarantees);
-  if (causal.verdict === 'holds') {
-    return { ...everyVerdict(causal), sequential: decideSequential({ table, inOrder }, reads, shouldStop) };
-  }
+  const causal = check(sessionGuarantees, requested === 'causal');
+  const sequential = causal.verdict === 'broken' ? causal : check('sequential', requested === 'sequential');
+  if (sequential.verdict === 'holds') return everyVerdict(sequential);
+  if (causal.verdict === 'holds') return { ...everyVerdict(causal), sequential };
+  const lastNeeded = sessionGuarantees.findIndex((each) => each === requested);
   // Each guarantee is checked together with the earlier ones that hold, so that all reported ones hold at
   // once.
   const holding: SessionGuarantee[] = [];
   const verdicts: Partial<Record<Guarantee, GuaranteeVerdict>> = {};
-  for (const each of sessionGuarantees) {
+  for (const [index, each] of sessionGuarantees.entries()) {
     const needsOrder = each === 'monotonic-writes' || each === 'writes-follow-reads';
     const isHidden = needsOrder && kind === 'register' && !holding.includes('monotonic-reads');
     if (isHidden && isGuess === true) continue;
-    const found = check([...holding, each]);
+    const found = check([...holding, each], index <= lastNeeded);
     verdicts[each] = found.verdict === 'holds' && isHidden ? unknownWriteOrder : found;
     if (found.verdict === 'holds') holding.push(each);
   }
-  return { ...everyVerdict(causal), ...verdicts };
+  return { ...everyVerdict(causal), sequential, ...verdicts };
 }
 
 const unknownWriteOrder: GuaranteeVerdict = {

@@ -3,7 +3,7 @@
 import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
-import { NIL, TransactionTable } from '../transactions/transaction-table.ts';
+import { NIL, type RowPair, TransactionTable } from '../transactions/transaction-table.ts';
 import { elementsOf } from './object-kind.ts';
 import { endRow, visitOperations } from './operation-rows.ts';
 
@@ -16,7 +16,7 @@ const REPEATED = 2;
 export interface ElementTable {
   readonly table: TransactionTable;
   /** For lists, pairs of rows whose appended elements a read returned one right after the other. */
-  readonly inOrder: readonly (readonly [number, number])[];
+  readonly inOrder: readonly RowPair[];
   /** For each such pair: the row of a read that shows it. */
   readonly shownBy: readonly number[];
 }
@@ -81,7 +81,7 @@ export function elementTable(
     } else readAll(key, elementsOf(history.value(completion)) ?? []);
     endRow(table, history, invocation, completion);
   });
-  const inOrder: (readonly [number, number])[] = [];
+  const inOrder: RowPair[] = [];
   const shownBy: number[] = [];
   for (const [first, others] of successors) {
     for (const [second, reader] of others) {

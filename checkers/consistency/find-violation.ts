@@ -7,43 +7,52 @@ import { keyText } from '../transactions/explain/value-text.ts';
 import { PROCESS, RW, WR, WW } from '../transactions/graph/graph.ts';
 import type { CycleEdge } from '../transactions/graph/shortest-cycle.ts';
 import { inferCycle } from '../transactions/registers/infer-cycle.ts';
-import { INITIAL, registerReads } from '../transactions/registers/register-reads.ts';
+import { INITIAL, type RegisterReads, registerReads } from '../transactions/registers/register-reads.ts';
 import { selectTransactions } from '../transactions/registers/select-transactions.ts';
 import { shrinkViolation } from '../transactions/registers/shrink-violation.ts';
+import { type ShouldStop, shareOf } from '../transactions/work-limit.ts';
+import { decideRules, type Rules } from './decide-rules.ts';
 import type { ElementTable } from './element-table.ts';
-import { keepsGuarantees } from './keeps-guarantees.ts';
 import type { Objects } from './objects.ts';
-import { isNeverSequential } from './sequential.ts';
 
 export interface Violation {
   readonly rows: readonly number[];
   /**
-   * The cycle that their order would have to form; empty if a read returned a value that was never written.
+   * The cycle that their order would have to form; empty if a read returned a value that was never written, or if none was found.
    */
   readonly steps: readonly CycleStep[];
 }
 
-/** Undefined if the initial state is unknown and this interpretation does not violate the guarantee. */
+/** Undefined if the guarantee is not known to be violated, as in one interpretation of an unknown initial state. */
 export function findViolation(
   objects: Objects,
   guarantee: Guarantee,
-  shouldStop: () => boolean,
+  shouldStop: ShouldStop,
 ): Violation | undefined {
-  const { table, reads } = objects;
+  const { table } = objects;
   const unwritten = findGarbageRead(objects);
   if (unwritten.length > 0) return { rows: unwritten, steps: [] };
-  const checked = guaranteesWith(objects, guarantee);
-  const isBrokenBy = (rows: readonly number[]): boolean =>
-    isBroken(select(objects, rows), checked, shouldStop);
-  const all = Array.from({ length: table.size }, (_, t) => t).filter((t) => reads.committed[t] === 1);
-  if (objects.anyStart !== undefined && !isBrokenBy(all)) return undefined;
-  const rows = shrinkViolation(all, isBrokenBy);
+  const rules = rulesFor(objects, guarantee, shouldStop);
+  const violating = findViolatingRows(objects, rules, shouldStop);
+  if (violating === undefined) return undefined;
+  const shouldStopShrinking = shareOf(table, shouldStop);
+  const isBroken = (rows: readonly number[]): boolean => {
+    const selection = select(objects, rows);
+    // Selecting visits all operations of the rows, and a read of a set has one for each element.
+    shouldStopShrinking(
+      rows.reduce((sum, t) => sum + table.firstOp[t + 1]! - table.firstOp[t]!, objects.inOrder.length),
+    );
+    return decideRules(selection, rules, shouldStopShrinking).verdict === 'broken';
+  };
+  const rows = shrinkViolation(violating, isBroken, shouldStopShrinking);
   const selection = select(objects, rows);
-  const edges = inferCycle(selection.table, registerReads(selection.table), {
-    snapshots: false,
-    time: 'sessions',
-    known: selection.inOrder.map(([from, to]) => ({ from, to, kind: WW, about: -1 })),
-  });
+  const known = selection.inOrder.map(([from, to]) => ({ from, to, kind: WW, about: -1 }));
+  const edges = inferCycle(
+    selection.table,
+    selection.reads,
+    { snapshots: false, time: 'sessions', known },
+    shareOf(table, shouldStop),
+  );
   const steps = edges.map((edge) => ({
     from: table.invoked[rows[edge.from]!]!,
     to: table.invoked[rows[edge.to]!]!,
@@ -54,6 +63,7 @@ export function findViolation(
 
 /** A few rows as a table of their own. */
 interface Selection extends ElementTable {
+  readonly reads: RegisterReads;
   readonly rows: readonly number[];
 }
 
@@ -63,8 +73,10 @@ function select({ table, reads, inOrder, shownBy }: Objects, rows: readonly numb
     const [a, b, reader] = [first, second, shownBy[i]!].map((row) => indexes.get(row));
     return a === undefined || b === undefined || reader === undefined ? [] : [{ a, b, reader }];
   });
+  const selected = selectTransactions(table, reads, rows);
   return {
-    table: selectTransactions(table, reads, rows),
+    table: selected,
+    reads: registerReads(selected),
     inOrder: shown.map(({ a, b }) => [a, b]),
     shownBy: shown.map(({ reader }) => reader),
     rows,
@@ -87,28 +99,33 @@ function findGarbageRead({ table, reads, anyStart }: Objects): readonly number[]
 }
 
 /** A session guarantee is checked together with those before it that hold, as {@link checkGuarantees} does. */
-function guaranteesWith(
-  { table, reads, inOrder }: Objects,
-  guarantee: Guarantee,
-): 'sequential' | readonly SessionGuarantee[] {
+function rulesFor(objects: Objects, guarantee: Guarantee, shouldStop: ShouldStop): Rules {
   if (guarantee === 'sequential') return guarantee;
   if (guarantee === 'causal') return sessionGuarantees;
   const holding: SessionGuarantee[] = [];
   for (const each of sessionGuarantees.slice(0, sessionGuarantees.indexOf(guarantee))) {
-    if (keepsGuarantees(table, reads, [...holding, each], inOrder) === true) holding.push(each);
+    if (decideRules(objects, [...holding, each], shouldStop).verdict === 'holds') holding.push(each);
   }
   return [...holding, guarantee];
 }
 
-function isBroken(
-  { table, inOrder }: Selection,
-  checked: 'sequential' | readonly SessionGuarantee[],
-  shouldStop: () => boolean,
-): boolean {
-  const reads = registerReads(table);
-  return checked === 'sequential'
-    ? isNeverSequential({ table, inOrder }, reads, shouldStop)
-    : keepsGuarantees(table, reads, checked, inOrder) === false;
+/** Rows that violate the rules on their own. Some may be unnecessary. */
+function findViolatingRows(
+  objects: Objects,
+  rules: Rules,
+  shouldStop: ShouldStop,
+): readonly number[] | undefined {
+  // A violation of causal consistency needs no search.
+  const causal =
+    rules === 'sequential'
+      ? decideRules(objects, sessionGuarantees, shareOf(objects.table, shouldStop))
+      : undefined;
+  const decision = causal?.verdict === 'broken' ? causal : decideRules(objects, rules, shouldStop);
+  if (decision.verdict !== 'broken') return undefined;
+  const rows = new Set(decision.findRows());
+  const readers = objects.shownBy.filter((_, i) => objects.inOrder[i]!.every((row) => rows.has(row)));
+  // A read that shows the order of two elements is in the selection only for that.
+  return [...rows, ...readers];
 }
 
 function explainEdge(

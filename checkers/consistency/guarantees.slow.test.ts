@@ -3,9 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { budget } from '../checker.ts';
 import { sessionGuarantees } from '../guarantees.ts';
+import { neverStop } from '../transactions/work-limit.ts';
 import { checkGuarantees } from './check-guarantees.ts';
+import { decideSessions } from './decide-sessions.ts';
 import { historyOf, isSequential, keepsByDefinition, randomOperations } from './every-explanation.fixture.ts';
-import { keepsGuarantees } from './keeps-guarantees.ts';
 import { laggingReplicas } from './lagging-replicas.fixture.ts';
 import type { ObjectKind } from './object-kind.ts';
 import { objectsOf } from './objects.ts';
@@ -34,9 +35,10 @@ describe('guarantees of random histories', () => {
       found[sequential.verdict as 'holds' | 'broken']++;
       if (reads.anomalies.names.length > 0) continue;
       const some = sessionGuarantees.filter((_, i) => (seed >> i) % 2 === 1);
-      expect(keepsGuarantees(table, reads, some, inOrder), `${text}\n${some.join()}`).toBe(
-        keepsByDefinition(operations, kind, some),
-      );
+      expect(
+        decideSessions(table, reads, some, inOrder, neverStop).verdict === 'holds',
+        `${text}\n${some.join()}`,
+      ).toBe(keepsByDefinition(operations, kind, some));
     }
     expect(Math.min(found.holds, found.broken)).toBeGreaterThan(count / 20);
   });

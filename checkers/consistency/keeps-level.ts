@@ -18,6 +18,7 @@ import { isLinearizable } from '../linearizability/check.ts';
 import { withoutNilReads } from '../linearizability/explain/nil-reads.ts';
 import { objectChecker } from '../objects/object-checker.ts';
 import { modelNamed } from '../objects/registry.ts';
+import { stopConditionOf } from '../transactions/work-limit.ts';
 import { checkGuarantees } from './check-guarantees.ts';
 import { convergedObjects } from './converged-objects.ts';
 import { describeDisagreement } from './disagreeing-nodes.ts';
@@ -111,7 +112,7 @@ function checkLevel(
     };
   }
   const { size } = objects.table;
-  const guarantees = checkGuarantees(objects, false, budget);
+  const guarantees = checkGuarantees(objects, false, budget, level);
   const { verdict, reason } = guarantees[level];
   const isDecided = verdict === 'holds' || (verdict === 'unknown' && objects.anyStart === undefined);
   const found = isDecided ? verdict : checkReadings(objects, checkReading);
@@ -145,9 +146,9 @@ function checkLevel(
   };
 
   function checkReading(reading: Objects): Violation | 'holds' | 'unknown' {
-    const violation = findViolation(reading, level, () => budget.giveUp(0) !== undefined);
+    const violation = findViolation(reading, level, stopConditionOf(budget));
     if (violation !== undefined) return violation;
-    const { verdict } = checkGuarantees({ ...reading, anyStart: new Set() }, false, budget)[level];
+    const { verdict } = checkGuarantees({ ...reading, anyStart: new Set() }, false, budget, level)[level];
     return verdict === 'broken' ? 'unknown' : verdict;
   }
 }

@@ -1,14 +1,11 @@
 // Annotates a linearizability violation with the weaker guarantees that still hold.
 
-import { type Budget, type CheckResult, withDeadline } from '../checker.ts';
+import type { Budget, CheckResult } from '../checker.ts';
 import type { History } from '../history/history.ts';
 import { isLoss, losesAcknowledgedWrite } from '../known-violations.ts';
 import type { ReportInput } from './consistency-report.ts';
 import { hasLastingLoss } from './lasting-loss.ts';
 import { asSuspectedLoss, linearizabilityCheckers } from './missing-data.ts';
-
-/** The verdict is settled, and the user is waiting for it. */
-const maxMs = 2_000;
 
 export async function withConsistency(
   result: CheckResult,
@@ -27,10 +24,6 @@ export async function withConsistency(
   const losses = violations.filter(isLoss);
   const loss = losses.some(losesAcknowledgedWrite) ? 'acknowledged' : losses.length > 0 ? 'read' : undefined;
   const isLasting = hasLastingLoss(history, losses);
-  const consistency = consistencyReport(
-    history,
-    { ...input, missedWrites, loss, isLasting },
-    withDeadline(maxMs, budget),
-  );
+  const consistency = consistencyReport(history, { ...input, missedWrites, loss, isLasting }, budget);
   return consistency === undefined ? result : { ...result, consistency };
 }

@@ -18,6 +18,13 @@ export type Level = (typeof levels)[number];
 
 export type LevelVerdict = 'holds' | 'broken' | 'unknown';
 
+export type LevelDecision =
+  | { readonly verdict: 'holds' }
+  /** `findRows` returns transactions that violate the level on their own. Some may be unnecessary or repeated. */
+  | { readonly verdict: 'broken'; readonly findRows: () => readonly number[] }
+  /** `progress` is the fraction of the transactions that the search had put in order. */
+  | { readonly verdict: 'unknown'; readonly progress: number };
+
 /**
  * The next weaker levels. Read atomic and causal consistency include session order, which serializability and
  * snapshot isolation alone do not guarantee.

@@ -18,10 +18,7 @@ export function sessionPredecessors(table: TransactionTable, committed: Uint8Arr
 }
 
 /** By event: the committed transaction that it invokes, or -1. */
-export function transactionsByEvent(
-  { size, invoked, events }: TransactionTable,
-  committed: Uint8Array,
-): Int32Array {
+function transactionsByEvent({ size, invoked, events }: TransactionTable, committed: Uint8Array): Int32Array {
   const rows = new Int32Array(events).fill(-1);
   for (let t = 0; t < size; t++) if (committed[t] === 1) rows[invoked[t]!] = t;
   return rows;

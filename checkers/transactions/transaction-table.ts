@@ -51,6 +51,8 @@ export function withCapacity<Column extends Int32Array | Uint8Array | Float64Arr
   return larger;
 }
 
+export type RowPair = readonly [first: number, second: number];
+
 export type DataType = 'lists' | 'registers';
 
 /**

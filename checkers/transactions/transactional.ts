@@ -17,12 +17,13 @@ import { type Level, LevelVerdicts, levels } from './levels.ts';
 import { checkLists } from './lists/check-lists.ts';
 import { listVersions } from './lists/list-versions.ts';
 import { TransactionError } from './micro-operation.ts';
-import { checkRegisterLevel, checkRegisters, stopConditionOf } from './registers/check-registers.ts';
+import { checkRegisterLevel, checkRegisters } from './registers/check-registers.ts';
 import { registerReads } from './registers/register-reads.ts';
 import { tableOfHistory } from './table-of-history.ts';
 import type { TransactionTable } from './transaction-table.ts';
 import { strongestLevel, withoutRealTime } from './without-real-time.ts';
 import { withoutKeys } from './without-repeated-writes.ts';
+import { stopConditionOf } from './work-limit.ts';
 import { Writers } from './writers.ts';
 
 /** The name of this checker in saved runs and reports. */
@@ -78,8 +79,8 @@ function checkEvents(table: TransactionTable, requested: Level, budget: Budget):
   const [repeated] = writers.repeated;
   if (repeated === undefined) {
     return table.dataType === 'lists'
-      ? checkLists(table, listVersions(table, writers), stopConditionOf(budget))
-      : checkRegisters(table, registerReads(table, writers), requested, budget);
+      ? checkLists(table, listVersions(table, writers), requested, stopConditionOf(budget))
+      : checkRegisters(table, registerReads(table, writers), requested, stopConditionOf(budget));
   }
   const analysis = checkEvents(
     withoutKeys(table, new Set(writers.repeated.map((op) => table.opKey[op]!))),
@@ -135,7 +136,8 @@ export function cannotBeChecked(history: History, { event, message }: Transactio
 
 /** Whether the transactions certainly violate the level. For registers this is cheaper than a whole check. */
 export function isBroken(table: TransactionTable, level: Level, budget: Budget): boolean {
-  if (table.dataType === 'lists') return checkTransactions(table).verdicts.get(level) === 'broken';
+  if (table.dataType === 'lists')
+    return checkTransactions(table, level, budget).verdicts.get(level) === 'broken';
   return checkRegisterLevel(table, registerReads(table), level, stopConditionOf(budget)) === 'broken';
 }
 

@@ -2,18 +2,18 @@
 
 import { weakestBrokenBy } from '../anomalies.ts';
 import { components, type Graph, PROCESS, RW, WR, WW, WW_UNREAD } from '../graph/graph.ts';
-import { canSeparate } from '../graph/separate-writers.ts';
 import { type CycleEdge, shortestCycle } from '../graph/shortest-cycle.ts';
 import { withoutAdjacentRw } from '../graph/without-adjacent-rw.ts';
-import type { IsolationAnalysis, LevelCycle } from '../isolation-analysis.ts';
-import { type Level, LevelVerdicts } from '../levels.ts';
-import { keepsWeakLevel } from '../registers/keeps-weak-level.ts';
+import { type IsolationAnalysis, type LevelCycle, outOfTime } from '../isolation-analysis.ts';
+import { type Level, type LevelDecision, LevelVerdicts } from '../levels.ts';
+import { decideLevel } from '../registers/decide-level.ts';
 import type { TransactionTable } from '../transaction-table.ts';
-import { blindWriters, dependencyGraph, type TimeEdges } from './dependency-graph.ts';
+import { type ShouldStop, shareOf } from '../work-limit.ts';
+import { dependencyGraph, type TimeEdges } from './dependency-graph.ts';
 import { findLostUpdate } from './find-lost-update.ts';
 import { findMissedWrite } from './find-missed-write.ts';
-import { type ListVersions, listVersions } from './list-versions.ts';
-import { readsOfLists } from './reads-of-lists.ts';
+import type { ListVersions } from './list-versions.ts';
+import { type ListReads, readsOfLists } from './reads-of-lists.ts';
 import { type Replay, type ReplayRules, replay } from './replay.ts';
 
 const everyKind = 0xff;
@@ -21,15 +21,14 @@ const everyKind = 0xff;
 const writes = WW | WW_UNREAD;
 const dependencies = writes | WR | RW;
 
-/** With more transactions, an order of the blind writes is not searched for when the replay finds none. */
-const maxSeparationTransactions = 50_000;
-
+/** Only the `requested` level may use the whole budget for a search. */
 export function checkLists(
   table: TransactionTable,
-  versions: ListVersions = listVersions(table),
-  shouldStop = (): boolean => false,
+  versions: ListVersions,
+  requested: Level,
+  shouldStop: ShouldStop,
 ): IsolationAnalysis {
-  return new ListChecker(table, versions).check(shouldStop);
+  return new ListChecker(table, versions, requested, shouldStop).check();
 }
 
 class ListChecker {
@@ -38,15 +37,20 @@ class ListChecker {
   readonly #verdicts = new LevelVerdicts();
   readonly #cycles: LevelCycle[] = [];
   readonly #serial: Replay;
+  readonly #requested: Level;
+  readonly #shouldStop: ShouldStop;
+  #requestedDecision: LevelDecision | undefined;
+  #listReads: ListReads | undefined;
 
-  constructor(table: TransactionTable, versions: ListVersions) {
+  constructor(table: TransactionTable, versions: ListVersions, requested: Level, shouldStop: ShouldStop) {
     this.#table = table;
     this.#versions = versions;
+    this.#requested = requested;
+    this.#shouldStop = shouldStop;
     this.#serial = replay(table, versions);
   }
 
-  /** `shouldStop` is polled between passes over the table. */
-  check(shouldStop: () => boolean): IsolationAnalysis {
+  check(): IsolationAnalysis {
     const { anomalies } = this.#versions;
     for (const name of anomalies.names) {
       for (const level of weakestBrokenBy[name]) this.#verdicts.set(level, 'broken');
@@ -58,8 +62,7 @@ class ListChecker {
       cycles: this.#cycles,
       writeOf: (edge: CycleEdge) => this.#writeOf(edge),
     };
-    const outOfTime = { ...analysis, isOutOfTime: true, reason: 'the check ran out of time' };
-    if (shouldStop()) return outOfTime;
+    if (this.#shouldStop(0)) return { ...analysis, ...outOfTime(this.#table, undefined) };
     if (provesLevel(this.#serial, true) && anomalies.names.length === 0) {
       this.#verdicts.set('strict-serializable', 'holds');
       return { ...analysis, order: this.#serial.order };
@@ -76,10 +79,21 @@ class ListChecker {
       () => this.#checkWeak(),
     ];
     for (const pass of passes) {
-      if (shouldStop()) return outOfTime;
-      pass();
+      if (!this.#shouldStop(0)) pass();
     }
-    return analysis;
+    const isStopped = this.#verdicts.isOpen(this.#requested) && this.#shouldStop(0);
+    return { ...analysis, ...(isStopped && outOfTime(this.#table, this.#requestedDecision)) };
+  }
+
+  /** Decides a level as for registers, for what the order of the elements leaves open. */
+  #decide(level: Level): LevelDecision {
+    const { reads, known } = (this.#listReads ??= readsOfLists(this.#table, this.#versions));
+    const isRequested = level === this.#requested;
+    const limit = isRequested ? this.#shouldStop : shareOf(this.#table, this.#shouldStop);
+    const decision = decideLevel(this.#table, reads, level, limit, known);
+    if (isRequested) this.#requestedDecision = decision;
+    this.#verdicts.set(level, decision.verdict);
+    return decision;
   }
 
   /**
@@ -132,20 +146,16 @@ class ListChecker {
     this.#breakLevel('repeatable-read', lost.length > 0 ? lost : cycleIn(graph, dependencies));
     this.#verdicts.set('read-committed', 'holds');
     this.#verdicts.set('read-uncommitted', 'holds');
-    if (this.#verdicts.isOpen('snapshot-isolation')) this.#separateBlindWriters('snapshot-isolation', graph);
+    // Writers of elements that nobody read have no known order, but must not be concurrent either.
+    if (this.#verdicts.isOpen('snapshot-isolation')) this.#decide('snapshot-isolation');
   }
 
   #checkWeak(): void {
-    if (!this.#verdicts.isOpen('read-atomic') && !this.#verdicts.isOpen('causal')) return;
-    const { reads, known } = readsOfLists(this.#table, this.#versions);
     for (const level of ['read-atomic', 'causal'] as const) {
       if (!this.#verdicts.isOpen(level)) continue;
-      if (keepsWeakLevel(this.#table, reads, level, { known }) === true) {
-        this.#verdicts.set(level, 'holds');
-        continue;
-      }
-      this.#verdicts.set(level, 'broken');
-      const missed = findMissedWrite(this.#table, this.#versions, level);
+      const decision = this.#decide(level);
+      if (decision.verdict !== 'broken') continue;
+      const missed = findMissedWrite(this.#table, this.#versions, level, decision.findRows());
       // Otherwise the versions contradict the sessions and reads without any missed write.
       const edges = missed.length > 0 ? missed : this.#circularVersions();
       if (edges.length > 0) this.#cycles.push({ level, edges });
@@ -167,24 +177,7 @@ class ListChecker {
     }
     const time = realTime ? { realTime } : { sessions: true };
     this.#breakLevel(level, this.#timedCycle(run, rules.snapshots === true, time));
-    if (
-      !this.#verdicts.isOpen(level) ||
-      rules.snapshots !== true ||
-      run.order.length > maxSeparationTransactions
-    )
-      return;
-    const all = Int32Array.from(this.#versions.committed.keys()).filter(
-      (t) => this.#versions.committed[t] === 1,
-    );
-    this.#separateBlindWriters(level, dependencyGraph(this.#table, this.#versions, all, time));
-  }
-
-  #separateBlindWriters(level: Level, graph: Graph): void {
-    const isSeparable = canSeparate(
-      withoutAdjacentRw(graph),
-      blindWriters(this.#table, this.#versions, graph),
-    );
-    if (isSeparable !== undefined) this.#verdicts.set(level, isSeparable ? 'holds' : 'broken');
+    if (this.#verdicts.isOpen(level) && rules.snapshots === true) this.#decide(level);
   }
 
   #timedCycle(run: Replay, snapshots: boolean, time: TimeEdges): CycleEdge[] {

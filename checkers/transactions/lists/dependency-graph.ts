@@ -12,10 +12,10 @@ import {
   WW_UNLESS_LOST,
   WW_UNREAD,
 } from '../graph/graph.ts';
-import { NO_VERSION } from '../serial-walk.ts';
 import { sessionPredecessors } from '../session-order.ts';
 import { NEVER, type TransactionTable } from '../transaction-table.ts';
 import type { ListVersions } from './list-versions.ts';
+import { NO_VERSION } from './serial-walk.ts';
 
 export interface TimeEdges {
   readonly sessions?: boolean;
@@ -134,23 +134,4 @@ function addRealTime(
     if (completedCount > 0) edges.add(size + completedCount - 1, vertexOf.get(t)!, REALTIME, -1);
   }
   return size + completions.length;
-}
-
-/** By key: the vertices of the transactions that appended elements that were never read. */
-export function blindWriters(
-  { isWrite, opKey, firstOp }: TransactionTable,
-  { first, opVersion }: ListVersions,
-  { transaction }: Graph,
-): number[][] {
-  const byKey = new Map<number, Set<number>>();
-  for (const [vertex, t] of transaction.entries()) {
-    if (t === -1) continue;
-    for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
-      const key = opKey[op]!;
-      if (isWrite[op] === 0 || opVersion[op] !== first[key + 1]! - 1) continue;
-      const writers = byKey.get(key) ?? new Set();
-      byKey.set(key, writers.add(vertex));
-    }
-  }
-  return [...byKey.values()].map((writers) => [...writers]);
 }

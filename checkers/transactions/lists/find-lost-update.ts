@@ -3,9 +3,9 @@
 
 import { RW, WW } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import { NO_VERSION } from '../serial-walk.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import type { ListVersions } from './list-versions.ts';
+import { NO_VERSION } from './serial-walk.ts';
 
 /** The cycle of the two transactions; empty if there is none. */
 export function findLostUpdate(

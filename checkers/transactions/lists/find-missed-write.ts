@@ -2,28 +2,28 @@
 
 import { PROCESS, RW, WR } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import { NO_VERSION } from '../serial-walk.ts';
 import { sessionPredecessors } from '../session-order.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import type { ListVersions } from './list-versions.ts';
-
-/** The number of earlier transactions to examine for each reader, nearest first. */
-const maxPredecessors = 2_000;
+import { NO_VERSION } from './serial-walk.ts';
 
 /**
  * The cycle of a transaction that missed a write, and how the write came before it: for `read-atomic` in its own session or by a
- * direct read, for `causal` also through others. Empty if there is none.
+ * direct read, for `causal` also through others. Only `rows` are examined. Empty if there is none.
  */
 export function findMissedWrite(
   table: TransactionTable,
-  { first, writer, opVersion, committed }: ListVersions,
+  { first, writer, opVersion }: ListVersions,
   level: 'read-atomic' | 'causal',
+  rows: readonly number[],
 ): CycleEdge[] {
   const { size, firstOp, isWrite, opKey } = table;
-  const before = sessionPredecessors(table, committed);
+  const isExamined = new Uint8Array(size);
+  for (const t of rows) isExamined[t] = 1;
+  const before = sessionPredecessors(table, isExamined);
   let shortest: CycleEdge[] = [];
   for (let t = 0; t < size && shortest.length !== 2; t++) {
-    if (committed[t] === 0) continue;
+    if (isExamined[t] === 0) continue;
     const found = missedBy(t);
     if (found.length > 0 && (shortest.length === 0 || found.length < shortest.length)) shortest = found;
   }
@@ -39,7 +39,6 @@ export function findMissedWrite(
     const edgeFrom = new Map<number, CycleEdge>();
     const queue = seen.size === 0 ? [] : [reader];
     for (const t of queue) {
-      if (edgeFrom.size > maxPredecessors) break;
       for (const edge of edgesTo(t)) {
         if (edge.from === reader || edgeFrom.has(edge.from)) continue;
         edgeFrom.set(edge.from, edge);
@@ -61,7 +60,8 @@ export function findMissedWrite(
     for (let op = firstOp[to]!; op < firstOp[to + 1]!; op++) {
       const version = opVersion[op]!;
       const isSeen = isWrite[op] === 0 && version !== NO_VERSION && version > first[opKey[op]!]!;
-      if (isSeen && writer[version]! >= 0) yield { from: writer[version]!, to, kind: WR, about: version };
+      if (isSeen && isExamined[writer[version]!] === 1)
+        yield { from: writer[version]!, to, kind: WR, about: version };
     }
     for (let own = before[to]!; own >= 0; own = level === 'causal' ? -1 : before[own]!) {
       yield { from: own, to, kind: PROCESS, about: -1 };

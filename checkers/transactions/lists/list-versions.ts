@@ -1,9 +1,9 @@
 // The version order of lists: the longest read of a key. Numbers every version, and finds the anomalies that need no graph.
 
 import { AnomalyList } from '../anomalies.ts';
-import { NO_VERSION } from '../serial-walk.ts';
 import { FAILED, OK, type TransactionTable, UNKNOWN } from '../transaction-table.ts';
 import { Writers } from '../writers.ts';
+import { NO_VERSION } from './serial-walk.ts';
 
 /**
  * The versions of key `k` are numbered from `first[k]`, the initial one, to `first[k + 1] - 1`. The last one is a placeholder for

@@ -2,14 +2,14 @@
 // writers.
 
 import { INITIAL, type RegisterReads, SKIP } from '../registers/register-reads.ts';
-import { NO_VERSION } from '../serial-walk.ts';
-import type { TransactionTable } from '../transaction-table.ts';
+import type { RowPair, TransactionTable } from '../transaction-table.ts';
 import type { ListVersions } from './list-versions.ts';
+import { NO_VERSION } from './serial-walk.ts';
 
-interface ListReads {
+export interface ListReads {
   readonly reads: RegisterReads;
   /** Pairs of transactions that wrote consecutive versions. */
-  readonly known: readonly (readonly [number, number])[];
+  readonly known: readonly RowPair[];
 }
 
 export function readsOfLists(table: TransactionTable, versions: ListVersions): ListReads {
@@ -17,7 +17,7 @@ export function readsOfLists(table: TransactionTable, versions: ListVersions): L
   const { first, writer, opVersion, committed, anomalies } = versions;
   const transactionOf = new Int32Array(opCount);
   const source = new Int32Array(opCount).fill(SKIP);
-  const known: [number, number][] = [];
+  const known: RowPair[] = [];
   /** By version: the operation that wrote it, if it is the last one of its transaction on the key. */
   const writeOf = new Int32Array(writer.length).fill(SKIP);
   const lastWrite = new Int32Array(table.keyCount).fill(-1);

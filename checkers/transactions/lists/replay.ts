@@ -2,10 +2,10 @@
 // has to read a version that it replaces. If all of them run, the resulting order is a proof. This takes linear time and
 // needs no graph.
 
-import { NO_VERSION, SerialWalk } from '../serial-walk.ts';
 import { sessionPredecessors } from '../session-order.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import type { ListVersions } from './list-versions.ts';
+import { NO_VERSION, SerialWalk } from './serial-walk.ts';
 
 export interface ReplayRules {
   /**
@@ -68,12 +68,11 @@ class SerialReplay extends SerialWalk implements Replay {
     this.#before = before;
   }
 
-  protected override handleLate(t: number): number {
+  protected override handleLate(t: number): void {
     if (this.late < 0) {
       this.late = t;
       this.doneBeforeLate = this.done;
     }
-    return this.now + 1;
   }
 
   protected override tryToRun(t: number): void {
@@ -141,13 +140,13 @@ class SnapshotReplay extends SerialReplay {
   /** By placeholder version: the transaction that has read, and will write the key blindly. */
   readonly #blindWriter = new Int32Array(this.isUnread.length).fill(-1);
 
-  protected override handleLate(t: number): number {
+  protected override handleLate(t: number): void {
     if (this.#awaitsReaders[t] === 1 && this.#hasRead[t] === 0 && this.#writtenBlindly(t) === undefined) {
       // The transaction must have read by now. Others may be waiting for that, while it waits for them.
       this.read(t);
       this.runReady();
     }
-    return this.hasRun[t] === 1 ? this.now + 1 : super.handleLate(t);
+    if (this.hasRun[t] === 0) super.handleLate(t);
   }
 
   protected override tryToRun(t: number): void {

@@ -4,6 +4,7 @@ import { WW } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
 import type { AssumedCycle } from '../isolation-analysis.ts';
 import type { TransactionTable } from '../transaction-table.ts';
+import type { ShouldStop } from '../work-limit.ts';
 import { type CycleRules, inferCycle } from './infer-cycle.ts';
 import { type RegisterReads, SKIP } from './register-reads.ts';
 
@@ -15,20 +16,29 @@ export function inferCases(
   table: TransactionTable,
   reads: RegisterReads,
   rules: CycleRules,
-  assumed: readonly CycleEdge[] = [],
+  shouldStop: ShouldStop,
 ): readonly AssumedCycle[] {
-  const edges = inferCycle(table, reads, { ...rules, known: assumed });
-  if (edges.length > 0) return [{ assumed, edges }];
-  if (assumed.length === maxAssumptions) return [];
-  let best: readonly AssumedCycle[] = [];
-  for (const pair of openPairs(table, reads, assumed)) {
-    const cases = pair.map((order) => inferCases(table, reads, rules, [...assumed, order]));
-    const isComplete = cases.every((some) => some.length > 0);
-    const all = cases.flat();
-    if (isComplete && (best.length === 0 || all.length < best.length)) best = all;
-    if (best.length === 2) break;
+  for (let depth = 0; depth <= maxAssumptions; depth++) {
+    const cases = casesAfter([], depth);
+    if (cases.length > 0) return cases;
   }
-  return best;
+  return [];
+
+  /** `depth` is the number of further assumptions that each case may make. */
+  function casesAfter(assumed: readonly CycleEdge[], depth: number): readonly AssumedCycle[] {
+    const edges = inferCycle(table, reads, { ...rules, known: assumed }, shouldStop);
+    if (edges.length > 0) return [{ assumed, edges }];
+    if (depth === 0) return [];
+    let best: readonly AssumedCycle[] = [];
+    for (const [order, opposite] of openPairs(table, reads, assumed)) {
+      if (best.length === depth + 1 || shouldStop(assumed.length + 1)) break;
+      const some = casesAfter([...assumed, order], depth - 1);
+      const others = some.length === 0 ? [] : casesAfter([...assumed, opposite], depth - 1);
+      const isShorter = best.length === 0 || some.length + others.length < best.length;
+      if (others.length > 0 && isShorter) best = [...some, ...others];
+    }
+    return best;
+  }
 }
 
 /** Both orders of every pair of transactions that wrote the same key. */

@@ -2,6 +2,7 @@
 // follows from their readers: a write that a reader comes after, but did not see, precedes the one that it
 // saw.
 
+import { pushTo } from '../../push-to.ts';
 import { EdgeList } from '../graph/edge-list.ts';
 import {
   components,
@@ -18,6 +19,7 @@ import { type CycleEdge, shortestCycle } from '../graph/shortest-cycle.ts';
 import { withoutAdjacentRw } from '../graph/without-adjacent-rw.ts';
 import { sessionPredecessors } from '../session-order.ts';
 import type { TransactionTable } from '../transaction-table.ts';
+import type { ShouldStop } from '../work-limit.ts';
 import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';
 
 export interface CycleRules {
@@ -40,14 +42,21 @@ interface MissedWrite {
 
 const everyKind = 0xff;
 
-/** Returns an empty list if only trying both orders of some writers shows the contradiction. */
+/** The cost of building the graph and of an edge in it, and of each vertex that a path reaches. */
+const stepsPerGraph = 2_000;
+const stepsPerEdge = 20;
+const stepsPerPath = 5;
+
+/** Returns an empty list if only trying both orders of some writers shows the contradiction, or if it was stopped. */
 export function inferCycle(
   table: TransactionTable,
   reads: RegisterReads,
   { snapshots, time, known: given = [] }: CycleRules,
+  shouldStop: ShouldStop,
 ): CycleEdge[] {
-  const { size, isWrite, opKey, invoked, completed } = table;
-  const { source, transactionOf, committed } = reads;
+  if (shouldStop(stepsPerPath * table.size ** 2)) return [];
+  const { size, isWrite, opKey } = table;
+  const { source, transactionOf } = reads;
   const edges = new InferredEdges();
   for (const { from, to, kind, about } of given) edges.infer(from, to, kind, about);
   const writesOf = new Map<number, number[]>();
@@ -55,7 +64,7 @@ export function inferCycle(
   for (let op = 0; op < table.opCount; op++) {
     if (source[op] === SKIP) continue;
     if (isWrite[op] === 0) readOps.push(op);
-    else writesOf.set(opKey[op]!, [...(writesOf.get(opKey[op]!) ?? []), op]);
+    else pushTo(writesOf, opKey[op]!, op);
   }
   for (const read of readOps) {
     const write = source[read]!;
@@ -63,16 +72,7 @@ export function inferCycle(
     if (write !== INITIAL) edges.infer(transactionOf[write]!, reader, WR, write);
     else for (const other of writesOf.get(opKey[read]!) ?? []) addMissed(reader, other);
   }
-  if (time === 'sessions') {
-    for (const [t, before] of sessionPredecessors(table, committed).entries()) {
-      if (before >= 0) edges.infer(before, t, PROCESS, -1);
-    }
-  }
-  if (time === 'real time') {
-    for (let a = 0; a < size; a++) {
-      for (let b = 0; b < size; b++) if (completed[a]! < invoked[b]!) edges.infer(a, b, REALTIME, -1);
-    }
-  }
+  addTimeEdges(edges, table, reads, time);
   for (;;) {
     const graph = graphOf(
       size,
@@ -83,7 +83,8 @@ export function inferCycle(
     const found = components(searched, everyKind);
     if (found.length > 0)
       return shortestCycle(searched, found, everyKind).map((edge) => edges.withReasons(edge));
-    if (!inferOrders(graph)) return [];
+    const steps = stepsPerGraph + (stepsPerEdge + size) * edges.count + stepsPerPath * size ** 2;
+    if (shouldStop(steps) || !inferOrders(graph)) return [];
   }
 
   /** Adds the edges implied by `reader` not seeing the write. Returns whether they were new. */
@@ -138,6 +139,25 @@ export function inferCycle(
         const t = transactionOf[other]!;
         if (t !== writer && t !== reader) yield { reader, writer, write, other, t };
       }
+    }
+  }
+}
+
+function addTimeEdges(
+  edges: InferredEdges,
+  table: TransactionTable,
+  { committed }: RegisterReads,
+  time: CycleRules['time'],
+): void {
+  const { size, invoked, completed } = table;
+  if (time === 'sessions') {
+    for (const [t, before] of sessionPredecessors(table, committed).entries()) {
+      if (before >= 0) edges.infer(before, t, PROCESS, -1);
+    }
+  }
+  if (time === 'real time') {
+    for (let a = 0; a < size; a++) {
+      for (let b = 0; b < size; b++) if (completed[a]! < invoked[b]!) edges.infer(a, b, REALTIME, -1);
     }
   }
 }

@@ -4,7 +4,7 @@ import { NEVER, OK, TransactionTable } from '../transaction-table.ts';
 import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';
 
 /**
- * Leaves out operations that order nothing, and reads of what other transactions wrote. `rows` are increasing. Events are numbered
+ * Leaves out operations that order nothing, and reads of what other transactions wrote or of keys that no row writes. `rows` are increasing. Events are numbered
  * without gaps. The name of a key is its row in the whole table.
  */
 export function selectTransactions(
@@ -21,10 +21,16 @@ export function selectTransactions(
   const eventAt = new Map(times.map((time, event) => [time, event]));
   selected.events = times.length;
   const isSelected = new Set(rows);
+  const written = new Set<number>();
+  for (const t of rows) {
+    for (let op = table.firstOp[t]!; op < table.firstOp[t + 1]!; op++) {
+      if (table.isWrite[op] === 1) written.add(table.opKey[op]!);
+    }
+  }
   for (const t of rows) {
     for (let op = table.firstOp[t]!; op < table.firstOp[t + 1]!; op++) {
       const write = source[op]!;
-      if (write === SKIP) continue;
+      if (write === SKIP || !written.has(table.opKey[op]!)) continue;
       if (table.isWrite[op] === 0 && write !== INITIAL && !isSelected.has(transactionOf[write]!)) continue;
       selected.addOp(table.isWrite[op] as 0 | 1, selected.keyRowOf(table.opKey[op]!), table.opValue[op]!);
     }

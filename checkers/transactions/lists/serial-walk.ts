@@ -1,8 +1,7 @@
 // Replays transactions in history order. Each runs as soon as the versions that it read exist, and no other transaction
-// still has to read a version that it replaces. The version order depends on the kind of object: see `lists/replay.ts` and
-// `registers/search-serial-order.ts`.
+// still has to read a version that it replaces. `replay.ts` adds the rules of each level.
 
-import { NEVER, type TransactionTable } from './transaction-table.ts';
+import { NEVER, type TransactionTable } from '../transaction-table.ts';
 
 /** The version of an operation that orders nothing. */
 export const NO_VERSION = -1;
@@ -55,29 +54,21 @@ export abstract class SerialWalk {
   /** Runs the transaction if that is possible now. Otherwise it has to wait for a version. */
   protected abstract tryToRun(t: number): void;
 
-  /** Called when a transaction that has not run completes. Returns the event from which the walk continues. */
-  protected abstract handleLate(t: number): number;
+  /** Called when a transaction that has not run completes. */
+  protected abstract handleLate(t: number): void;
 
   walk(): this {
     const eventOf = this.#eventOf;
-    while (this.now < eventOf.length) {
+    for (; this.now < eventOf.length; this.now++) {
       const code = eventOf[this.now]!;
-      if (code < 0 && this.hasRun[-code - 1] === 0) {
-        this.now = this.handleLate(-code - 1);
-        continue;
-      }
+      if (code < 0 && this.hasRun[-code - 1] === 0) this.handleLate(-code - 1);
       if (code > 0) {
-        this.enter(code - 1);
+        this.#next[code - 1] = this.#ready;
+        this.#ready = code - 1;
         this.runReady();
       }
-      this.now++;
     }
     return this;
-  }
-
-  protected enter(t: number): void {
-    this.#next[t] = this.#ready;
-    this.#ready = t;
   }
 
   protected runReady(): void {
@@ -103,10 +94,6 @@ export abstract class SerialWalk {
       this.#ready = t;
       t = next;
     }
-  }
-
-  protected forgetWaiting(version: number): void {
-    this.#waiting[version] = -1;
   }
 
   /** Whether transactions other than this one, which has not read yet, still have to read the version. */

@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
 import type { Json } from '../../json.ts';
 import { concurrent } from '../differential/scripted-transactions.fixture.ts';
+import { registerReads } from '../registers/register-reads.ts';
 import { tableOfHistory } from '../table-of-history.ts';
-import { registerReads } from './register-reads.ts';
-import { type SearchRules, searchVersionOrders } from './search-version-orders.ts';
+import { neverStop } from '../work-limit.ts';
+import type { OrderRules } from './intervals.ts';
+import { searchVersionOrders } from './search-version-orders.ts';
 
-function search(transactions: readonly (readonly Json[])[], rules: SearchRules, orders?: number) {
+function search(transactions: readonly (readonly Json[])[], rules: OrderRules) {
   const table = tableOfHistory(concurrent(transactions));
-  const limits = { shouldStop: () => false, ...(orders === undefined ? {} : { orders }) };
-  return searchVersionOrders(table, registerReads(table), rules, limits);
+  return searchVersionOrders(table, registerReads(table), rules, neverStop).verdict;
 }
 
 it('allows two missed writes in a row under snapshot isolation only', () => {
@@ -38,18 +39,3 @@ it('allows no missed write between two writers of a key', () => {
   expect(search(lost, { snapshots: true })).toBe('broken');
   expect(search(lost, {})).toBe('broken');
 });
-
-it.each([{}, { snapshots: true }])(
-  'needs no attempt for a pair with only one possible order: %j',
-  (rules) => {
-    // The second missed the write of the first, so its own comes first.
-    const transactions = [
-      [['w', 'x', 1]],
-      [
-        ['r', 'x', null],
-        ['w', 'x', 2],
-      ],
-    ];
-    expect(search(transactions, rules, 1)).toBe('holds');
-  },
-);
