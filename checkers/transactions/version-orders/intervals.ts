@@ -69,6 +69,11 @@ export class Intervals implements Precedence {
     return vertices.map((vertex) => this.#rowOf(vertex)).filter((t) => t >= 0 && t < this.#table.size);
   }
 
+  /** The intervals of the same write, which have the same order as those of any other write of the key. */
+  partsOf(interval: number): readonly number[] {
+    return this.#verticesPerRow === 2 ? [interval & ~1, interval | 1] : [interval];
+  }
+
   /** Whether the writer of one interval had completed when that of the other was invoked. */
   isEarlierInRealTime(a: number, b: number): boolean {
     const { completed, invoked } = this.#table;

@@ -1,7 +1,14 @@
-// Why one interval was put before another.
+// Why one write of a key was put before another.
+
+/** The interval `first` ends before `second` starts. */
+export interface Constraint {
+  readonly first: number;
+  readonly second: number;
+  readonly choice: Choice;
+}
 
 export interface Choice {
-  /** The interval that ends before `second` starts. */
+  /** An interval of the earlier write, and one of the later. */
   readonly first: number;
   readonly second: number;
   /** Why the opposite order is impossible. Absent for a guess. */

@@ -12,7 +12,7 @@ import type { RegisterReads } from '../registers/register-reads.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import type { ShouldStop } from '../work-limit.ts';
 import { BEGINNING, Intervals, type OrderRules } from './intervals.ts';
-import { type Choice, type Reason, reasonOfBoth, reasonOfCycle, verticesOf } from './reason.ts';
+import { type Choice, type Constraint, type Reason, reasonOfBoth, reasonOfCycle, verticesOf } from './reason.ts';
 import { type Overlap, Schedule } from './schedule.ts';
 
 /** The cost of the bookkeeping for one choice. */
@@ -37,10 +37,10 @@ class VersionOrderSearch {
   readonly #schedule: Schedule;
   readonly #ancestors: AncestorSearch;
   readonly #shouldStop: ShouldStop;
-  /** By vertex: the choices whose second interval it starts. */
-  readonly #choicesAt: (Choice[] | undefined)[];
-  /** The vertices that the current search reached through a choice. */
-  readonly #reachedBy = new Map<number, Choice>();
+  /** By vertex: the constraints whose second interval it starts. */
+  readonly #constraintsAt: (Constraint[] | undefined)[];
+  /** The vertices that the current search reached through a constraint. */
+  readonly #reachedBy = new Map<number, Constraint>();
   #choices = 0;
 
   constructor(intervals: Intervals, order: Int32Array, shouldStop: ShouldStop) {
@@ -48,7 +48,7 @@ class VersionOrderSearch {
     this.#schedule = new Schedule(intervals, order);
     this.#ancestors = new AncestorSearch(intervals, this.#schedule.position);
     this.#shouldStop = shouldStop;
-    this.#choicesAt = Array.from({ length: order.length });
+    this.#constraintsAt = Array.from({ length: order.length });
   }
 
   run(): LevelDecision {
@@ -93,12 +93,7 @@ class VersionOrderSearch {
   /** Returns the next contradiction if the opposite order is impossible too. */
   #reverseLatestGuess(conflict: Reason): Reason | undefined {
     const guess = conflict.guesses.reduce((a, b) => (b.number > a.number ? b : a));
-    for (const choice of [guess, ...(guess.dependents ?? [])]) {
-      const choices = this.#choicesAt[this.#intervals.start[choice.second]!]!;
-      const index = choices.indexOf(choice);
-      if (index >= 0) choices.splice(index, 1);
-      this.#schedule.steps += 1 + choices.length;
-    }
+    for (const choice of [guess, ...(guess.dependents ?? [])]) this.#retract(choice);
     guess.dependents = undefined;
     const guesses = conflict.guesses.filter((each) => each !== guess);
     return this.#force(guess.second, guess.first, { ...conflict, guesses });
@@ -110,34 +105,56 @@ class VersionOrderSearch {
     return cycle === undefined ? undefined : reasonOfBoth(reason, cycle);
   }
 
-  /** Puts `first` before `second`, or returns the cycle that this would close. */
+  /** Puts the write of `first` before that of `second`, or returns the cycle that this would close. */
   #choose(first: number, second: number, reason: Reason | undefined): Reason | undefined {
+    const { start } = this.#intervals;
     const choice: Choice = { first, second, reason, number: this.#choices++, dependents: undefined };
-    const target = this.#intervals.start[second]!;
-    if (this.#closesCycle(choice, target)) return this.#explainCycle(choice, target);
-    this.#schedule.moveBefore(target, this.#ancestors);
-    if (this.#choicesAt[target] === undefined) this.#choicesAt[target] = [choice];
-    else this.#choicesAt[target].push(choice);
+    const earlier = start[first] === BEGINNING ? [first] : this.#intervals.partsOf(first);
+    for (const [i, later] of this.#intervals.partsOf(second).entries()) {
+      if (i === earlier.length) break;
+      const constraint = { first: earlier[i]!, second: later, choice };
+      const target = start[later]!;
+      if (this.#closesCycle(constraint, target)) {
+        this.#retract(choice);
+        return this.#explainCycle(constraint, target);
+      }
+      this.#schedule.moveBefore(target, this.#ancestors);
+      if (this.#constraintsAt[target] === undefined) this.#constraintsAt[target] = [constraint];
+      else this.#constraintsAt[target].push(constraint);
+    }
     for (const guess of reason?.guesses ?? []) (guess.dependents ??= []).push(choice);
     return undefined;
   }
 
-  /** Finds all that the choice would put before `target`. Guesses are followed last, so that a cycle rests on few of them. */
-  #closesCycle(choice: Choice, target: number): boolean {
+  /** The order of the vertices stays as it is, because it also satisfies fewer constraints. */
+  #retract(choice: Choice): void {
+    for (const later of this.#intervals.partsOf(choice.second)) {
+      const constraints = this.#constraintsAt[this.#intervals.start[later]!] ?? [];
+      const index = constraints.findLastIndex((constraint) => constraint.choice === choice);
+      this.#schedule.steps += constraints.length - index;
+      if (index >= 0) constraints.splice(index, 1);
+    }
+  }
+
+  /** Finds all that the constraint would put before `target`. Guesses are followed last, so that a cycle rests on few of them. */
+  #closesCycle(constraint: Constraint, target: number): boolean {
     const ancestors = this.#ancestors;
-    const certain: Choice[] = [];
-    const guessed: Choice[] = [];
+    const certain: Constraint[] = [];
+    const guessed: Constraint[] = [];
     let [visited, nextCertain, nextGuessed] = [0, 0, 0];
     ancestors.begin(this.#schedule.position[target]!);
     if (this.#reachedBy.size > 0) this.#reachedBy.clear();
-    this.#follow(choice, -1);
+    this.#follow(constraint, -1);
     for (;;) {
       this.#schedule.steps += ancestors.expand(target);
       if (ancestors.has(target)) return true;
       for (; visited < ancestors.count; visited++) {
-        const choices = this.#choicesAt[ancestors.found[visited]!];
-        if (choices === undefined) continue;
-        for (const each of choices) (each.reason?.guesses.length === 0 ? certain : guessed).push(each);
+        const constraints = this.#constraintsAt[ancestors.found[visited]!];
+        if (constraints === undefined) continue;
+        for (const each of constraints) {
+          const isCertain = each.choice === constraint.choice || each.choice.reason?.guesses.length === 0;
+          (isCertain ? certain : guessed).push(each);
+        }
       }
       const next = nextCertain < certain.length ? certain[nextCertain++] : guessed[nextGuessed++];
       if (next === undefined) return false;
@@ -145,23 +162,25 @@ class VersionOrderSearch {
     }
   }
 
-  /** Adds the vertices of the choice's first interval to the search. */
-  #follow(choice: Choice, successor: number): void {
+  /** Adds the vertices of the constraint's first interval to the search. */
+  #follow(constraint: Constraint, successor: number): void {
     const { start, ends } = this.#intervals;
+    const { first, second } = constraint;
     const add = (vertex: number): void => {
       this.#schedule.steps++;
-      if (vertex === start[choice.second] || !this.#ancestors.add(vertex, successor)) return;
-      if (successor >= 0) this.#reachedBy.set(vertex, choice);
+      if (vertex === start[second] || !this.#ancestors.add(vertex, successor)) return;
+      if (successor >= 0) this.#reachedBy.set(vertex, constraint);
     };
-    if (start[choice.first] !== BEGINNING) add(start[choice.first]!);
-    for (let at = ends.first[choice.first]!; at >= 0; at = ends.next[at]!) add(ends.item[at]!);
+    if (start[first] !== BEGINNING) add(start[first]!);
+    for (let at = ends.first[first]!; at >= 0; at = ends.next[at]!) add(ends.item[at]!);
   }
 
-  #explainCycle(closing: Choice, target: number): Reason {
+  #explainCycle(closing: Constraint, target: number): Reason {
     const path = this.#ancestors.pathFrom(target);
-    const choices = path.flatMap((vertex) => this.#reachedBy.get(vertex) ?? []);
+    const constraints = path.flatMap((vertex) => this.#reachedBy.get(vertex) ?? []);
     // A read counts only together with its writer.
-    const writers = [closing, ...choices].map(({ first }) => this.#intervals.start[first]!);
-    return reasonOfCycle([...path, ...writers], choices);
+    const writers = [closing, ...constraints].map(({ first }) => this.#intervals.start[first]!);
+    const others = constraints.map(({ choice }) => choice).filter((choice) => choice !== closing.choice);
+    return reasonOfCycle([...path, ...writers], others);
   }
 }
