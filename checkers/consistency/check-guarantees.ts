@@ -1,6 +1,5 @@
 // Checks which guarantees weaker than linearizability a history satisfies.
 
-import type { Budget } from '../checker.ts';
 import {
   type Guarantee,
   type GuaranteeVerdict,
@@ -10,12 +9,12 @@ import {
   sessionGuarantees,
 } from '../guarantees.ts';
 import { progressText } from '../transactions/isolation-analysis.ts';
-import { type ShouldStop, shareOf, stopConditionOf } from '../transactions/work-limit.ts';
-import { decideRules, type Rules } from './decide-rules.ts';
+import { shareOf } from '../transactions/work-limit.ts';
 import type { Objects } from './objects.ts';
+import type { RuleDecider, Rules } from './rule-decider.ts';
 
 interface Limits {
-  readonly shouldStop: ShouldStop;
+  readonly decider: RuleDecider;
   readonly requested: Guarantee | undefined;
 }
 
@@ -26,10 +25,10 @@ interface Limits {
 export function checkGuarantees(
   objects: Objects,
   isPartial: boolean,
-  budget: Budget,
+  decider: RuleDecider,
   requested?: Guarantee,
 ): GuaranteeVerdicts {
-  const limits = { shouldStop: stopConditionOf(budget), requested };
+  const limits = { decider, requested };
   const verdicts = checkKnownReads(objects, isPartial, limits);
   const guessed = objects.withDeletes?.();
   if (typeof guessed !== 'object') return verdicts;
@@ -58,10 +57,11 @@ function checkFromAnyStart(objects: Objects, limits: Limits): GuaranteeVerdicts 
   return downgrade('broken', verdicts, 'a value may predate the history');
 }
 
-function checkReads(objects: Objects, { shouldStop, requested }: Limits): GuaranteeVerdicts {
+function checkReads(objects: Objects, { decider, requested }: Limits): GuaranteeVerdicts {
+  const { shouldStop } = decider;
   const { table, kind, isGuess } = objects;
   const check = (rules: Rules, isNeeded: boolean): GuaranteeVerdict => {
-    const decision = decideRules(objects, rules, isNeeded ? shouldStop : shareOf(table, shouldStop));
+    const decision = decider.decide(objects, rules, isNeeded ? shouldStop : shareOf(table, shouldStop));
     if (decision.verdict !== 'unknown') return { verdict: decision.verdict };
     const reason = shouldStop(0)
       ? `the check ran out of time${progressText(table, decision, 'operations')}`
@@ -69,7 +69,7 @@ function checkReads(objects: Objects, { shouldStop, requested }: Limits): Guaran
     return { verdict: 'unknown', reason };
   };
   const causal = check(sessionGuarantees, requested === 'causal');
-  const sequential = causal.verdict === 'broken' ? causal : check('sequential', requested === 'sequential');
+  const sequential = check('sequential', requested === 'sequential');
   if (sequential.verdict === 'holds') return everyVerdict(sequential);
   if (causal.verdict === 'holds') return { ...everyVerdict(causal), sequential };
   const lastNeeded = sessionGuarantees.findIndex((each) => each === requested);

@@ -17,6 +17,7 @@ import { convergence } from './convergence.ts';
 import { hasReadAfterWrite, objectKind } from './object-kind.ts';
 import { objectsOf, type RecordingSettings } from './objects.ts';
 import { findWrongReads } from './read-after-write.ts';
+import { RuleDecider } from './rule-decider.ts';
 import { staleReads } from './stale-reads.ts';
 import { summarySentences } from './summary-sentences.ts';
 import { isLostElement } from './wrong-read.ts';
@@ -92,7 +93,7 @@ export function consistencyReport(
   const convergenceResult = convergence(history, table, reads, certain, healed);
   const faultsByNode = nodeFaults(history, faults, nodesIn(history), history.time(history.length - 1));
   const parts = {
-    guarantees: { ...checkGuarantees(objects, isPartial, budget), ...inRealTime },
+    guarantees: { ...checkGuarantees(objects, isPartial, new RuleDecider(budget)), ...inRealTime },
     ...(stale.length > 0 && { staleReads: ageStatistics(history, stale, faultsByNode, isTimeless) }),
     ...(!isPartial && !isTimeless && convergenceResult.judged > 0 && { convergence: convergenceResult }),
   };

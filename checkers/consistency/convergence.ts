@@ -19,24 +19,25 @@ export function convergence(
   { certainAt }: CertainWrites,
   healed: number,
 ): Convergence {
-  /** By object: when its last write had taken effect. */
-  const settled = new Map<string | undefined, number>();
-  const keyOf = (t: number): string | undefined => history.key(invoked[t]!);
+  const keys = history.raw.columns.key;
+  /** By object, as the dictionary number of its key: when its last write had taken effect. */
+  const settled = new Map<number, number>();
   for (let t = 0; t < size; t++) {
+    const key = keys[invoked[t]!]!;
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
       if (isWrite[op] === 0 || certainAt[op] === NEVER) continue;
-      settled.set(keyOf(t), Math.max(settled.get(keyOf(t)) ?? healed, certainAt[op]!));
+      settled.set(key, Math.max(settled.get(key) ?? healed, certainAt[op]!));
     }
   }
   const lastReads = new Map<string | undefined, Map<string | number, number>>();
   for (let t = 0; t < size; t++) {
-    const key = keyOf(t);
     const isRead = firstOp[t]! < firstOp[t + 1]! && isWrite[firstOp[t]!] === 0 && completed[t] !== NEVER;
-    const changed = settled.get(key) ?? healed;
+    if (!isRead) continue;
+    const changed = settled.get(keys[invoked[t]!]!) ?? healed;
     const since = changed < 0 ? 0 : history.time(Math.min(changed, history.length - 1)) + settlingNanos;
-    if (!isRead || changed >= history.length || history.time(invoked[t]!) < since) continue;
-    const byNode = lastReads.get(key) ?? new Map<string | number, number>();
-    lastReads.set(key, byNode.set(history.node(invoked[t]!) ?? process[t]!, t));
+    if (changed >= history.length || history.time(invoked[t]!) < since) continue;
+    const byNode = lastReads.getOrInsertComputed(history.key(invoked[t]!), () => new Map());
+    byNode.set(history.node(invoked[t]!) ?? process[t]!, t);
   }
   const checked = [...lastReads].filter(([, byNode]) => byNode.size > 1);
   const apart = checked.flatMap(([key, byNode]) => {

@@ -8,19 +8,23 @@ import type { SessionGuarantee } from '../guarantees.ts';
 import type { LevelDecision } from '../transactions/levels.ts';
 import { decideVisibility, type Visibility } from '../transactions/registers/decide-visibility.ts';
 import type { RegisterReads } from '../transactions/registers/register-reads.ts';
-import { sessionPredecessors } from '../transactions/session-order.ts';
 import type { RowPair, TransactionTable } from '../transactions/transaction-table.ts';
 import type { ShouldStop } from '../transactions/work-limit.ts';
 
-/** `shown` holds pairs of writes whose order a read revealed, which matters only where writes have an order. */
+interface SessionRules {
+  readonly guarantees: readonly SessionGuarantee[];
+  /** By row: the one before it in its session, or -1. */
+  readonly before: Int32Array;
+  /** Pairs of writes whose order a read revealed, which matters only where writes have an order. */
+  readonly shown: readonly RowPair[];
+}
+
 export function decideSessions(
   table: TransactionTable,
   reads: RegisterReads,
-  guarantees: readonly SessionGuarantee[],
-  shown: readonly RowPair[],
+  { guarantees, before, shown }: SessionRules,
   shouldStop: ShouldStop,
 ): LevelDecision {
-  const before = sessionPredecessors(table, reads.committed);
   const ordersWrites = guarantees.includes('monotonic-writes') || guarantees.includes('writes-follow-reads');
   const visibilityIn = (position: Int32Array): Visibility =>
     seenWrites(table, reads, guarantees, before, position);

@@ -3,7 +3,7 @@
 import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
-import { NIL, type RowPair, TransactionTable } from '../transactions/transaction-table.ts';
+import { NIL, type RowPair, TransactionTable, withCapacity } from '../transactions/transaction-table.ts';
 import { elementsOf } from './object-kind.ts';
 import { endRow, visitOperations } from './operation-rows.ts';
 
@@ -32,50 +32,40 @@ export function elementTable(
 ): ElementTable | undefined {
   const table = new TransactionTable('registers');
   table.events = history.length;
-  const { codes } = table;
-  const initialCodes = new Set(initial.map((element) => codes.of(element)));
-  /** By object: the register of each element, by the code of the element. */
-  const objects = new Map<string | undefined, Map<number, number>>();
-  const registerOf = (key: string | undefined, element: Json): number | undefined => {
-    const code = codes.of(element);
-    if (initialCodes.has(code)) return undefined;
-    const registers = objects.get(key) ?? new Map<number, number>();
-    objects.set(key, registers);
-    const register = registers.get(code) ?? table.keyRow([key ?? null, element]);
-    registers.set(code, register);
-    return register;
-  };
+  const elements = new ElementRegisters(table, initial);
   const isWrite = (invocation: number): boolean => {
     const f = history.f(invocation);
     return f === 'add' || f === 'append';
   };
-  const reads = new Map<string | undefined, number>();
+  const reads: (string | undefined)[] = [];
+  let rows = 0;
   visitOperations(history, (invocation, completion) => {
     const key = history.key(invocation);
-    if (isWrite(invocation)) registerOf(key, history.value(invocation) as Json);
-    else if (completion !== ABSENT) reads.set(key, (reads.get(key) ?? 0) + 1);
+    rows++;
+    if (isWrite(invocation)) elements.registerOf(key, history.value(invocation) as Json);
+    else if (completion !== ABSENT && history.f(invocation) === 'read') reads.push(key);
   });
-  let operations = 0;
-  for (const [key, count] of reads) operations += count * (objects.get(key)?.size ?? 0);
+  const operations = reads.reduce((sum, key) => sum + elements.of(key).size, 0);
   if (operations > maxOperations) return undefined;
+  table.reserve(rows, rows + operations);
 
-  const addedBy = new Map<number, number>();
+  const addedBy: number[] = [];
   /** By register and its successor in a list: the first read that shows them adjacent. */
   const successors = new Map<number, Map<number, number>>();
-  /** By register: what the current read saw. */
-  const seen = new Map<number, number>();
+  /** By register: what the current read saw, or 0. */
+  let seen = new Uint8Array(table.keyCount);
   visitOperations(history, (invocation, completion) => {
     if (completion !== ABSENT && history.type(completion) !== 'ok') return;
     const key = history.key(invocation);
     const value = history.value(invocation) as Json;
     if (isWrite(invocation)) {
-      const register = registerOf(key, value);
+      const register = elements.registerOf(key, value);
       if (register === undefined) return;
-      addedBy.set(register, table.size);
+      addedBy[register] = table.size;
       table.addOp(1, register, PRESENT);
     } else if (completion === ABSENT) return;
     else if (history.f(invocation) === 'contains') {
-      const register = registerOf(key, value);
+      const register = elements.registerOf(key, value);
       if (register === undefined) return;
       table.addOp(0, register, history.value(completion) === true ? PRESENT : NIL);
     } else readAll(key, elementsOf(history.value(completion)) ?? []);
@@ -85,7 +75,7 @@ export function elementTable(
   const shownBy: number[] = [];
   for (const [first, others] of successors) {
     for (const [second, reader] of others) {
-      const [a, b] = [addedBy.get(first), addedBy.get(second)];
+      const [a, b] = [addedBy[first], addedBy[second]];
       if (a === undefined || b === undefined) continue;
       inOrder.push([a, b]);
       shownBy.push(reader);
@@ -93,22 +83,46 @@ export function elementTable(
   }
   return { table, inOrder, shownBy };
 
-  function readAll(key: string | undefined, elements: readonly Json[]): void {
-    seen.clear();
+  function readAll(key: string | undefined, found: readonly Json[]): void {
+    const registers = elements.of(key);
     let last: number | undefined;
-    for (const element of elements) {
-      const register = registerOf(key, element);
+    for (const element of found) {
+      const register = registers.get(table.codes.of(element)) ?? elements.registerOf(key, element);
       if (register === undefined) continue;
       if (kind === 'list' && last !== undefined) {
-        const next = successors.get(last) ?? new Map<number, number>();
-        successors.set(last, next);
-        if (!next.has(register)) next.set(register, table.size);
+        successors.getOrInsertComputed(last, () => new Map()).getOrInsert(register, table.size);
       }
       last = register;
-      seen.set(register, seen.has(register) ? REPEATED : PRESENT);
+      if (register >= seen.length) seen = withCapacity(seen, register + 1);
+      seen[register] = seen[register] === 0 ? PRESENT : REPEATED;
     }
-    for (const register of objects.get(key)?.values() ?? []) {
-      table.addOp(0, register, seen.get(register) ?? NIL);
+    for (const register of registers.values()) {
+      table.addOp(0, register, seen[register] || NIL);
+      seen[register] = 0;
     }
+  }
+}
+
+/** Gives each element of each object a key of the table, whose name is the object's key and the element. */
+class ElementRegisters {
+  readonly #table: TransactionTable;
+  readonly #initialCodes: ReadonlySet<number>;
+  readonly #byObject = new Map<string | undefined, Map<number, number>>();
+
+  constructor(table: TransactionTable, initial: readonly Json[]) {
+    this.#table = table;
+    this.#initialCodes = new Set(initial.map((element) => table.codes.of(element)));
+  }
+
+  /** The object's registers so far, by the codes of their elements. */
+  of(key: string | undefined): Map<number, number> {
+    return this.#byObject.getOrInsertComputed(key, () => new Map());
+  }
+
+  /** Undefined for an element that predates the history. */
+  registerOf(key: string | undefined, element: Json): number | undefined {
+    const code = this.#table.codes.of(element);
+    if (this.#initialCodes.has(code)) return undefined;
+    return this.of(key).getOrInsertComputed(code, () => this.#table.addKey([key ?? null, element]));
   }
 }

@@ -7,13 +7,13 @@ import { keyText } from '../transactions/explain/value-text.ts';
 import { PROCESS, RW, WR, WW } from '../transactions/graph/graph.ts';
 import type { CycleEdge } from '../transactions/graph/shortest-cycle.ts';
 import { inferCycle } from '../transactions/registers/infer-cycle.ts';
-import { INITIAL, type RegisterReads, registerReads } from '../transactions/registers/register-reads.ts';
-import { selectTransactions } from '../transactions/registers/select-transactions.ts';
+import { INITIAL } from '../transactions/registers/register-reads.ts';
+import { operationsIn } from '../transactions/registers/select-transactions.ts';
 import { shrinkViolation } from '../transactions/registers/shrink-violation.ts';
-import { type ShouldStop, shareOf } from '../transactions/work-limit.ts';
-import { decideRules, type Rules } from './decide-rules.ts';
-import type { ElementTable } from './element-table.ts';
+import { shareOf } from '../transactions/work-limit.ts';
 import type { Objects } from './objects.ts';
+import type { RuleDecider, Rules } from './rule-decider.ts';
+import { type Selection, selectRows, withOrderingReads } from './select-rows.ts';
 
 export interface Violation {
   readonly rows: readonly number[];
@@ -27,31 +27,28 @@ export interface Violation {
 export function findViolation(
   objects: Objects,
   guarantee: Guarantee,
-  shouldStop: ShouldStop,
+  decider: RuleDecider,
 ): Violation | undefined {
   const { table } = objects;
   const unwritten = findGarbageRead(objects);
   if (unwritten.length > 0) return { rows: unwritten, steps: [] };
-  const rules = rulesFor(objects, guarantee, shouldStop);
-  const violating = findViolatingRows(objects, rules, shouldStop);
-  if (violating === undefined) return undefined;
-  const shouldStopShrinking = shareOf(table, shouldStop);
-  const isBroken = (rows: readonly number[]): boolean => {
-    const selection = select(objects, rows);
-    // Selecting visits all operations of the rows, and a read of a set has one for each element.
-    shouldStopShrinking(
-      rows.reduce((sum, t) => sum + table.firstOp[t + 1]! - table.firstOp[t]!, objects.inOrder.length),
-    );
-    return decideRules(selection, rules, shouldStopShrinking).verdict === 'broken';
-  };
+  const rules = rulesFor(objects, guarantee, decider);
+  const decision = decider.decide(objects, rules);
+  if (decision.verdict !== 'broken') return undefined;
+  const violating = withOrderingReads(objects, decision.findRows());
+  const shouldStopShrinking = shareOf(table, decider.shouldStop);
+  // Selecting visits all operations of the rows, and a read of a set has one for each element.
+  const isBroken = (rows: readonly number[]): boolean =>
+    !shouldStopShrinking(operationsIn(table, rows) + objects.inOrder.length) &&
+    decider.decide(selectRows(objects, rows), rules, shouldStopShrinking).verdict === 'broken';
   const rows = shrinkViolation(violating, isBroken, shouldStopShrinking);
-  const selection = select(objects, rows);
+  const selection = selectRows(objects, rows);
   const known = selection.inOrder.map(([from, to]) => ({ from, to, kind: WW, about: -1 }));
   const edges = inferCycle(
     selection.table,
     selection.reads,
     { snapshots: false, time: 'sessions', known },
-    shareOf(table, shouldStop),
+    shareOf(selection.table, decider.shouldStop),
   );
   const steps = edges.map((edge) => ({
     from: table.invoked[rows[edge.from]!]!,
@@ -59,28 +56,6 @@ export function findViolation(
     because: explainEdge(selection, objects, edge),
   }));
   return { rows, steps };
-}
-
-/** A few rows as a table of their own. */
-interface Selection extends ElementTable {
-  readonly reads: RegisterReads;
-  readonly rows: readonly number[];
-}
-
-function select({ table, reads, inOrder, shownBy }: Objects, rows: readonly number[]): Selection {
-  const indexes = new Map(rows.map((row, index) => [row, index]));
-  const shown = inOrder.flatMap(([first, second], i) => {
-    const [a, b, reader] = [first, second, shownBy[i]!].map((row) => indexes.get(row));
-    return a === undefined || b === undefined || reader === undefined ? [] : [{ a, b, reader }];
-  });
-  const selected = selectTransactions(table, reads, rows);
-  return {
-    table: selected,
-    reads: registerReads(selected),
-    inOrder: shown.map(({ a, b }) => [a, b]),
-    shownBy: shown.map(({ reader }) => reader),
-    rows,
-  };
 }
 
 /**
@@ -99,33 +74,14 @@ function findGarbageRead({ table, reads, anyStart }: Objects): readonly number[]
 }
 
 /** A session guarantee is checked together with those before it that hold, as {@link checkGuarantees} does. */
-function rulesFor(objects: Objects, guarantee: Guarantee, shouldStop: ShouldStop): Rules {
+function rulesFor(objects: Objects, guarantee: Guarantee, decider: RuleDecider): Rules {
   if (guarantee === 'sequential') return guarantee;
   if (guarantee === 'causal') return sessionGuarantees;
   const holding: SessionGuarantee[] = [];
   for (const each of sessionGuarantees.slice(0, sessionGuarantees.indexOf(guarantee))) {
-    if (decideRules(objects, [...holding, each], shouldStop).verdict === 'holds') holding.push(each);
+    if (decider.decide(objects, [...holding, each]).verdict === 'holds') holding.push(each);
   }
   return [...holding, guarantee];
-}
-
-/** Rows that violate the rules on their own. Some may be unnecessary. */
-function findViolatingRows(
-  objects: Objects,
-  rules: Rules,
-  shouldStop: ShouldStop,
-): readonly number[] | undefined {
-  // A violation of causal consistency needs no search.
-  const causal =
-    rules === 'sequential'
-      ? decideRules(objects, sessionGuarantees, shareOf(objects.table, shouldStop))
-      : undefined;
-  const decision = causal?.verdict === 'broken' ? causal : decideRules(objects, rules, shouldStop);
-  if (decision.verdict !== 'broken') return undefined;
-  const rows = new Set(decision.findRows());
-  const readers = objects.shownBy.filter((_, i) => objects.inOrder[i]!.every((row) => rows.has(row)));
-  // A read that shows the order of two elements is in the selection only for that.
-  return [...rows, ...readers];
 }
 
 function explainEdge(

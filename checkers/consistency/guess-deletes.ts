@@ -26,7 +26,8 @@ export function withTombstones(history: History): History {
   const writes = new Map<number, number[]>();
   const deletes = new Map<number, number[]>();
   /** By key and value. */
-  const writers = new Map<string, number>();
+  const writers = new Map<number, Map<number, number>>();
+  const tombstones = new Map<number, number>();
   const newestOfNode = new Map<number, number>();
   const newestOfProcess = new Map<number, number>();
 
@@ -51,7 +52,9 @@ export function withTombstones(history: History): History {
   return history.withColumns(changed);
 
   function tombstoneOf(invocation: number): number {
-    return dictionary.intern({ 'faultline/deleted-by': invocation });
+    return tombstones.getOrInsertComputed(invocation, () =>
+      dictionary.intern({ 'faultline/deleted-by': invocation }),
+    );
   }
 
   function noteWrite(invocation: number, f: string): void {
@@ -59,7 +62,7 @@ export function withTombstones(history: History): History {
     if (end !== -1 && history.type(end) === 'fail') return;
     const written = f === 'cas' ? dictionary.member(value[invocation]!, 1) : value[invocation]!;
     pushTo(written === ABSENT ? deletes : writes, key[invocation]!, invocation);
-    writers.set(`${key[invocation]} ${written}`, invocation);
+    writers.getOrInsertComputed(key[invocation]!, () => new Map()).set(written, invocation);
   }
 
   function casWithTombstones(cas: number): number {
@@ -73,7 +76,7 @@ export function withTombstones(history: History): History {
   }
 
   function sourceOf(read: number): number | undefined {
-    if (value[read] !== ABSENT) return writers.get(`${key[read]} ${value[read]}`);
+    if (value[read] !== ABSENT) return writers.get(key[read]!)?.get(value[read]!);
     const newest = Math.max(newestOfNode.get(node[read]!) ?? -1, newestOfProcess.get(process[read]!) ?? -1);
     const [written = [], deleted = []] = [writes.get(key[read]!), deletes.get(key[read]!)];
     const lastWrite = written[countUpTo(written, newest) - 1] ?? -1;

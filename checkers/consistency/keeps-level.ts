@@ -18,7 +18,6 @@ import { isLinearizable } from '../linearizability/check.ts';
 import { withoutNilReads } from '../linearizability/explain/nil-reads.ts';
 import { objectChecker } from '../objects/object-checker.ts';
 import { modelNamed } from '../objects/registry.ts';
-import { stopConditionOf } from '../transactions/work-limit.ts';
 import { checkGuarantees } from './check-guarantees.ts';
 import { convergedObjects } from './converged-objects.ts';
 import { describeDisagreement } from './disagreeing-nodes.ts';
@@ -27,6 +26,7 @@ import { findViolation, type Violation } from './find-violation.ts';
 import { objectKind } from './object-kind.ts';
 import { type Objects, objectsOf, type RecordingSettings } from './objects.ts';
 import { checkReadAfterWrite, requireTimelyReads } from './read-after-write.ts';
+import { RuleDecider } from './rule-decider.ts';
 import { checkReadings } from './unknown-start.ts';
 
 const consistencyChecker = 'consistency';
@@ -112,7 +112,8 @@ function checkLevel(
     };
   }
   const { size } = objects.table;
-  const guarantees = checkGuarantees(objects, false, budget, level);
+  const decider = new RuleDecider(budget);
+  const guarantees = checkGuarantees(objects, false, decider, level);
   const { verdict, reason } = guarantees[level];
   const isDecided = verdict === 'holds' || (verdict === 'unknown' && objects.anyStart === undefined);
   const found = isDecided ? verdict : checkReadings(objects, checkReading);
@@ -146,9 +147,9 @@ function checkLevel(
   };
 
   function checkReading(reading: Objects): Violation | 'holds' | 'unknown' {
-    const violation = findViolation(reading, level, stopConditionOf(budget));
+    const violation = findViolation(reading, level, decider);
     if (violation !== undefined) return violation;
-    const { verdict } = checkGuarantees({ ...reading, anyStart: new Set() }, false, budget, level)[level];
+    const { verdict } = checkGuarantees({ ...reading, anyStart: new Set() }, false, decider, level)[level];
     return verdict === 'broken' ? 'unknown' : verdict;
   }
 }

@@ -5,7 +5,7 @@ import { hasOperation } from '../history/operation-kinds.ts';
 import type { Json } from '../json.ts';
 import { withoutNilReads } from '../linearizability/explain/nil-reads.ts';
 import { keyText } from '../transactions/explain/value-text.ts';
-import { type RegisterReads, registerReads } from '../transactions/registers/register-reads.ts';
+import { registerReads } from '../transactions/registers/register-reads.ts';
 import type { TransactionTable } from '../transactions/transaction-table.ts';
 import { withoutKeys } from '../transactions/without-repeated-writes.ts';
 import { Writers } from '../transactions/writers.ts';
@@ -13,6 +13,7 @@ import { type ElementTable, elementTable } from './element-table.ts';
 import { hasDeletingCas, withTombstones } from './guess-deletes.ts';
 import { findUnsupportedCall, type ObjectKind } from './object-kind.ts';
 import { registerTable } from './register-table.ts';
+import type { Operations } from './select-rows.ts';
 import { findInitialValues } from './unknown-start.ts';
 
 /** Assumptions about what a recording does not specify. The linearizability check uses the same settings. */
@@ -25,10 +26,8 @@ export interface RecordingSettings {
   readonly areClientsUnknown?: boolean | undefined;
 }
 
-export interface Objects extends ElementTable {
+export interface Objects extends Operations {
   readonly kind: ObjectKind;
-  /** Which write each read saw. */
-  readonly reads: RegisterReads;
   /**
    * If the initial state is unknown: the registers that may have started with any value, even one that the
    * history writes.
@@ -45,11 +44,32 @@ export interface Objects extends ElementTable {
   readonly isGuess?: boolean;
 }
 
+/** The last conversion of each history. The verdict's remarks ask for it again, but it is too large to keep for long. */
+const conversions = new WeakMap<History, { readonly request: string; readonly objects: WeakRef<Objects> }>();
+
 /** Returns the reason if nothing can be checked. */
 export function objectsOf(
+  history: History,
+  kind: ObjectKind,
+  settings: RecordingSettings = {},
+): Objects | string {
+  const request = JSON.stringify([
+    kind,
+    settings.initial,
+    settings.nilReads,
+    settings.areClientsUnknown === true,
+  ]);
+  const last = conversions.get(history);
+  const objects =
+    (last?.request === request ? last.objects.deref() : undefined) ?? convert(history, kind, settings);
+  if (typeof objects === 'object') conversions.set(history, { request, objects: new WeakRef(objects) });
+  return objects;
+}
+
+function convert(
   recorded: History,
   kind: ObjectKind,
-  { initial, nilReads, areClientsUnknown = false }: RecordingSettings = {},
+  { initial, nilReads, areClientsUnknown = false }: RecordingSettings,
 ): Objects | string {
   const history = nilReads === 'unknown' ? withoutNilReads(recorded) : recorded;
   const refusal = findUnsupportedCall(history, kind);
@@ -60,7 +80,8 @@ export function objectsOf(
       ? { table: registerTable(history, initial), inOrder: [], shownBy: [] }
       : elementTable(history, kind, (start ?? []) as readonly Json[]);
   if (whole === undefined) return 'there are too many elements';
-  const { repeated, ...known } = withoutRepeatedWrites(whole, kind);
+  const writers = new Writers(whole.table);
+  const { repeated, ...known } = withoutRepeatedWrites(whole, writers, kind);
   const { table } = known;
   // Without known clients there are no sessions, so each call gets its own process.
   if (areClientsUnknown) for (let t = 0; t < table.size; t++) table.process[t] = t;
@@ -74,7 +95,7 @@ export function objectsOf(
     ...known,
     kind,
     ...(initial === 'unknown' ? { anyStart: findInitialValues(table) } : {}),
-    reads: registerReads(table),
+    reads: registerReads(table, table === whole.table ? writers : undefined),
     ...(caveat === undefined ? {} : { caveat }),
     ...(hasDeletes && { withDeletes }),
   };
@@ -83,9 +104,10 @@ export function objectsOf(
 /** Leaves out objects with a write that cannot be distinguished from others. */
 function withoutRepeatedWrites(
   whole: ElementTable,
+  writers: Writers,
   kind: ObjectKind,
 ): ElementTable & { readonly repeated?: string } {
-  const repeated = repeatedWrites(whole.table);
+  const repeated = repeatedWrites(whole.table, writers);
   const [first] = repeated;
   if (first === undefined) return whole;
   const { opKey, opValue, codes } = whole.table;
@@ -104,8 +126,8 @@ function withoutRepeatedWrites(
  * Finds writes of a value that was written before or is the initial value: a read of it does not identify its
  * writer.
  */
-function repeatedWrites(table: TransactionTable): readonly number[] {
-  const repeated = [...new Writers(table).repeated];
+function repeatedWrites(table: TransactionTable, writers: Writers): readonly number[] {
+  const repeated = [...writers.repeated];
   for (let op = 0; op < table.opCount; op++) {
     if (table.isWrite[op] === 1 && table.opValue[op] === table.initial) repeated.push(op);
   }

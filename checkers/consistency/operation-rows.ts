@@ -1,6 +1,6 @@
 // The client operations of a history in the order of a transaction table.
 
-import { ABSENT } from '../history/columns.ts';
+import { ABSENT, INFO, INVOKE, NEMESIS } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
 import { NEVER, OK, type TransactionTable, UNKNOWN } from '../transactions/transaction-table.ts';
 
@@ -12,13 +12,14 @@ export function visitOperations(
   history: History,
   visit: (invocation: number, completion: number) => void,
 ): void {
+  const { type, process, partner } = history.raw.columns;
   const unknown: number[] = [];
   for (let index = 0; index < history.length; index++) {
-    if (history.isNemesis(index)) continue;
-    const partner = history.partner(index);
-    if (history.type(index) !== 'invoke') {
-      if (history.type(index) !== 'info') visit(partner, index);
-    } else if (partner === ABSENT || history.type(partner) === 'info') unknown.push(index);
+    if (process[index] === NEMESIS) continue;
+    const other = partner[index]!;
+    if (type[index] !== INVOKE) {
+      if (type[index] !== INFO) visit(other, index);
+    } else if (other === ABSENT || type[other] === INFO) unknown.push(index);
   }
   for (const index of unknown) visit(index, ABSENT);
 }

@@ -1,8 +1,8 @@
 // The operations on registers as transactions of one operation each, so that the algorithms for transactions can check them.
 
-import { ABSENT } from '../history/columns.ts';
+import { ABSENT, FAIL, NEMESIS, typeCode } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
-import { hasOperation } from '../history/operation-kinds.ts';
+import { invocationsWhere } from '../history/operation-kinds.ts';
 import type { Json } from '../json.ts';
 import { NIL, TransactionTable } from '../transactions/transaction-table.ts';
 import type { RecordingSettings } from './objects.ts';
@@ -14,12 +14,13 @@ const REMOVED = -3;
 export function registerTable(history: History, initial?: RecordingSettings['initial']): TransactionTable {
   const table = new TransactionTable('registers');
   table.events = history.length;
+  table.reserve(history.length >> 1, history.length >> 1);
   if (typeof initial === 'object') table.initial = table.codes.of(initial.value);
   const absent = initial === undefined ? NIL : REMOVED;
   const codeOf = (value: Json | undefined): number => (value === undefined ? absent : table.codes.of(value));
   const { columns, dictionary } = history.raw;
   const keyRowAt = keyRows(history, table);
-  const observed = observedCas(history, table, keyRowAt);
+  const observed = observedCas(history);
   visitOperations(history, (invocation, completion) => {
     const isOk = completion !== ABSENT && history.type(completion) === 'ok';
     const found = completion === ABSENT || isOk ? undefined : history.found(completion);
@@ -55,39 +56,35 @@ function keyRows(history: History, table: TransactionTable): (index: number) => 
 }
 
 /** Each cas of unknown outcome whose new value was seen. It took effect, so it found the value that it expected. */
-function observedCas(
-  history: History,
-  { codes }: TransactionTable,
-  keyRowAt: (index: number) => number,
-): ReadonlySet<number> {
-  if (!hasOperation(history, ({ f, outcome }) => f === 'cas' && outcome === 'info')) return new Set();
-  const identity = (invocation: number, value: Json): number =>
-    keyRowAt(invocation) * 2 ** 31 + codes.of(value);
-  const open = new Map<number, { readonly invocation: number; readonly from: Json }>();
-  const seen = new Set<number>();
-  visitOperations(history, (invocation, completion) => {
-    if (history.f(invocation) === 'cas') {
-      const [from, to] = history.value(invocation) as readonly [Json, Json];
-      if (completion === ABSENT) open.set(identity(invocation, to), { invocation, from });
-      else if (history.type(completion) === 'ok') seen.add(identity(invocation, from));
-    }
-    const result =
-      completion === ABSENT
-        ? undefined
-        : history.type(completion) === 'fail'
-          ? history.found(completion)?.value
-          : history.f(invocation) === 'read'
-            ? history.value(completion)
-            : undefined;
-    if (result !== undefined) seen.add(identity(invocation, result));
-  });
+function observedCas(history: History): ReadonlySet<number> {
+  const { columns, dictionary, found } = history.raw;
+  const { type, process, partner, f, key, value } = columns;
   const observed = new Set<number>();
-  // The set grows during the loop: the value that an observed cas expected must have been present too.
-  for (const value of seen) {
-    const cas = open.get(value);
-    if (cas === undefined) continue;
-    observed.add(cas.invocation);
-    seen.add(identity(cas.invocation, cas.from));
+  /** By key and new value, as dictionary numbers. */
+  const open = new Map<number, Map<number, number>>();
+  for (const cas of invocationsWhere(history, (call) => call.f === 'cas' && call.outcome === 'info')) {
+    open.getOrInsertComputed(key[cas]!, () => new Map()).set(dictionary.member(value[cas]!, 1), cas);
+  }
+  if (open.size === 0) return observed;
+  const [READ, CAS] = [dictionary.intern('read'), dictionary.intern('cas')];
+  for (let index = 0; index < history.length; index++) {
+    const isOk = type[index] === typeCode.ok;
+    if (process[index] === NEMESIS || !(isOk || type[index] === FAIL)) continue;
+    const invocation = partner[index]!;
+    const byValue = open.get(key[invocation]!);
+    if (byValue === undefined) continue;
+    if (isOk && f[invocation] === CAS) observe(byValue, dictionary.member(value[invocation]!, 0));
+    const result = isOk ? (f[invocation] === READ ? value[index]! : ABSENT) : (found.get(index) ?? ABSENT);
+    if (result !== ABSENT) observe(byValue, result);
   }
   return observed;
+
+  /** The value that an observed cas expected must have been present too. */
+  function observe(byValue: ReadonlyMap<number, number>, seen: number): void {
+    let cas = byValue.get(seen);
+    while (cas !== undefined && !observed.has(cas)) {
+      observed.add(cas);
+      cas = byValue.get(dictionary.member(value[cas]!, 0));
+    }
+  }
 }

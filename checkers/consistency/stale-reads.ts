@@ -32,6 +32,11 @@ export function staleReads(
     if (isWrite[op] === 1 && source[op] !== SKIP) writesOf[opKey[op]!]!.push(op);
   }
   for (const writes of writesOf) writes.sort((a, b) => certainAt[a]! - certainAt[b]!);
+  /** By write: when the next one of its key had taken effect. */
+  const nextCertainAt = new Int32Array(opCount).fill(NEVER);
+  for (const writes of writesOf) {
+    for (let i = 1; i < writes.length; i++) nextCertainAt[writes[i - 1]!] = certainAt[writes[i]!]!;
+  }
   const found: StaleRead[] = [];
   for (let t = 0; t < size; t++) {
     const began = invoked[t]!;
@@ -40,6 +45,7 @@ export function staleReads(
     let isLagging = false;
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
       if (isWrite[op] === 1 || source[op] === SKIP) continue;
+      if (source[op] !== INITIAL && nextCertainAt[source[op]!]! >= began) continue;
       const from = source[op] === INITIAL ? -1 : certainAt[source[op]!]!;
       const writes = writesOf[opKey[op]!]!;
       for (

@@ -25,6 +25,13 @@ export type LevelDecision =
   /** `progress` is the fraction of the transactions that the search had put in order. */
   | { readonly verdict: 'unknown'; readonly progress: number };
 
+/** The outcome of a search that was started again, or that of the earlier one if it got further. */
+export function furtherOf(earlier: LevelDecision | undefined, later: LevelDecision): LevelDecision {
+  const isBehind =
+    earlier?.verdict === 'unknown' && later.verdict === 'unknown' && later.progress < earlier.progress;
+  return isBehind ? earlier : later;
+}
+
 /**
  * The next weaker levels. Read atomic and causal consistency include session order, which serializability and
  * snapshot isolation alone do not guarantee.

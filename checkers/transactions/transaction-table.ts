@@ -112,11 +112,14 @@ export class TransactionTable {
   keyRowOf(code: number): number {
     const known = this.#keyRows.get(code);
     if (known !== undefined) return known;
-    const row = this.#keys.length;
-    this.#keyRows.set(code, row);
-    this.#keys.push(this.codes.valueOf(code));
+    this.#keyRows.set(code, this.keyCount);
+    return this.addKey(this.codes.valueOf(code));
+  }
+
+  /** Returns the row of a new key, which `keyRow` does not know. */
+  addKey(name: Json): number {
     this.longest.push([]);
-    return row;
+    return this.#keys.push(name) - 1;
   }
 
   keyName(row: number): Json {
@@ -161,16 +164,16 @@ export class TransactionTable {
     this.firstOp[row + 1] = this.opCount;
   }
 
-  /** Makes room for this many transactions, so that the columns grow only once. */
-  reserve(transactions: number): void {
+  /** Makes room for this many transactions and operations, so that the columns grow only once. */
+  reserve(transactions: number, operations = transactions * 3): void {
     this.status = withCapacity(this.status, transactions);
     this.process = withCapacity(this.process, transactions);
     this.invoked = withCapacity(this.invoked, transactions);
     this.completed = withCapacity(this.completed, transactions);
     this.firstOp = withCapacity(this.firstOp, this.status.length + 1);
-    this.isWrite = withCapacity(this.isWrite, transactions * 3);
-    this.opKey = withCapacity(this.opKey, transactions * 3);
-    this.opValue = withCapacity(this.opValue, transactions * 3);
+    this.isWrite = withCapacity(this.isWrite, operations);
+    this.opKey = withCapacity(this.opKey, operations);
+    this.opValue = withCapacity(this.opValue, operations);
   }
 
   /** The elements that a read of a list returned, as codes. */

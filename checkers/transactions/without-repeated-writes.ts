@@ -9,10 +9,15 @@ export function withoutKeys(table: TransactionTable, keys: ReadonlySet<number>):
   rest.events = table.events;
   rest.initial = table.initial;
   rest.hasRealTime = table.hasRealTime;
+  /** By key: its row in the copy, or -1. */
+  const rows = new Int32Array(table.keyCount).map((_, key) =>
+    keys.has(key) ? -1 : rest.addKey(table.keyName(key)),
+  );
+  rest.reserve(table.size, 0);
   for (let t = 0; t < table.size; t++) {
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
-      if (keys.has(opKey[op]!)) continue;
-      const key = rest.keyRow(table.keyName(opKey[op]!));
+      const key = rows[opKey[op]!]!;
+      if (key < 0) continue;
       if (isWrite[op] === 1 || table.dataType === 'registers')
         rest.addOp(isWrite[op] as 0 | 1, key, opValue[op]!);
       else if (opValue[op] === NIL) rest.addOp(0, key, 0);

@@ -9,8 +9,6 @@ import type { TransactionTable } from './transaction-table.ts';
  */
 export type ShouldStop = (steps: number) => boolean;
 
-export const neverStop: ShouldStop = () => false;
-
 /** Less than a millisecond. */
 const stepsPerPoll = 2 ** 14;
 
@@ -28,11 +26,11 @@ export function stopConditionOf(budget: Budget): ShouldStop {
 }
 
 const sharePerOperation = 200;
-const minShare = 20_000_000;
+const minShare = 10_000_000;
 
 /**
  * The limit for one task that the verdict does not depend on: a level that was not requested, or one stage of an explanation. It is
- * several times what an ordinary history needs, and about a second for 100,000 operations.
+ * proportional to the operations that the task works on, and several times what an ordinary history needs.
  */
 export function shareOf({ opCount }: Pick<TransactionTable, 'opCount'>, shouldStop: ShouldStop): ShouldStop {
   let left = minShare + sharePerOperation * opCount;

@@ -2,7 +2,14 @@
 
 import { weakestBrokenBy } from '../anomalies.ts';
 import { type IsolationAnalysis, type LevelCycle, outOfTime } from '../isolation-analysis.ts';
-import { impliedBy, type Level, type LevelDecision, type LevelVerdict, LevelVerdicts } from '../levels.ts';
+import {
+  furtherOf,
+  impliedBy,
+  type Level,
+  type LevelDecision,
+  type LevelVerdict,
+  LevelVerdicts,
+} from '../levels.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import { type ShouldStop, shareOf } from '../work-limit.ts';
 import { decideLevel } from './decide-level.ts';
@@ -18,7 +25,6 @@ const levelsInCheckOrder: readonly Level[] = [
   'causal',
   'read-atomic',
   'strong-session-serializable',
-  'serializable',
   'repeatable-read',
   'read-committed',
   'strong-snapshot-isolation',
@@ -37,20 +43,22 @@ export function checkRegisters(
   const shown = new Set(anomalies.names.flatMap((name) => weakestBrokenBy[name]));
   const verdicts = new LevelVerdicts();
   const decisions = new Map<Level, LevelDecision>();
+  // These two levels are the same search.
+  const target = requested === 'serializable' ? 'repeatable-read' : requested;
   verdicts.set('read-uncommitted', 'holds');
   for (const level of shown) verdicts.set(level, 'broken');
 
-  decide(requested, shareOf(table, shouldStop));
+  decide(target, shareOf(table, shouldStop));
   // The explanation of a weaker level says more, but the time may not last for it.
-  const firstCycle = explain(requested);
-  for (const level of levelsInCheckOrder) if (level !== requested) decide(level, shareOf(table, shouldStop));
+  const firstCycle = explain(target);
+  for (const level of levelsInCheckOrder) if (level !== target) decide(level, shareOf(table, shouldStop));
   // A hard search comes last, because another level may settle it.
-  const isHard = verdicts.isOpen(requested);
-  decide(requested, shouldStop);
+  const isHard = verdicts.isOpen(target);
+  decide(target, shouldStop);
 
   const violated = verdicts.weakestBroken.filter((level) => impliedBy[requested].has(level));
   const cycles = violated.flatMap(
-    (level) => (level === requested && !isHard ? firstCycle : explain(level)) ?? [],
+    (level) => (level === target && !isHard ? firstCycle : explain(level)) ?? [],
   );
   const isExplained = cycles.length > 0 || violated.some((level) => shown.has(level));
   return {
@@ -59,14 +67,15 @@ export function checkRegisters(
     anomalies,
     cycles: isExplained || firstCycle === undefined ? cycles : [firstCycle],
     writeOf: ({ about }) => (about < 0 ? undefined : about),
-    ...(verdicts.isOpen(requested) && outOfTime(table, decisions.get(requested))),
+    ...(verdicts.isOpen(requested) && outOfTime(table, decisions.get(target))),
   };
 
   function decide(level: Level, limit: ShouldStop): void {
     if (!verdicts.isOpen(level) || limit(0)) return;
     const decision = decideLevel(table, reads, level, limit);
-    decisions.set(level, decision);
+    decisions.set(level, furtherOf(decisions.get(level), decision));
     verdicts.set(level, decision.verdict);
+    if (level === 'repeatable-read') verdicts.set('serializable', decision.verdict);
   }
 
   function explain(level: Level): LevelCycle | undefined {

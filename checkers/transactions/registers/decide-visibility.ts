@@ -32,6 +32,8 @@ interface VisibilityRules {
   readonly visibilityIn: (position: Int32Array) => Visibility;
 }
 
+const stepsPerReport = 1_000;
+
 export function decideVisibility(
   table: TransactionTable,
   reads: RegisterReads,
@@ -105,9 +107,11 @@ class VisibilityCheck {
     for (let i = 0; i < order.length; i++) {
       const t = order[i]!;
       if (committed[t] === 0) continue;
-      if (this.#shouldStop(this.#steps + 1 + firstOp[t + 1]! - firstOp[t]!))
-        return { verdict: 'unknown', progress: i / order.length };
-      this.#steps = 0;
+      this.#steps += 1 + firstOp[t + 1]! - firstOp[t]!;
+      if (i === 0 || this.#steps > stepsPerReport) {
+        if (this.#shouldStop(this.#steps)) return { verdict: 'unknown', progress: i / order.length };
+        this.#steps = 0;
+      }
       const oldest = this.#oldestMissed(t, i);
       if (oldest < i) {
         this.#steps += visibility.enter(t, oldest);

@@ -10,7 +10,7 @@ import { decideLevel, isSearched, rulesOf } from './decide-level.ts';
 import { inferCases } from './infer-cases.ts';
 import type { CycleRules } from './infer-cycle.ts';
 import { type RegisterReads, registerReads } from './register-reads.ts';
-import { selectTransactions } from './select-transactions.ts';
+import { operationsIn, selectTransactions } from './select-transactions.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 
 /** `violating` are rows that violate the level. Undefined if no short proof was found in time. */
@@ -21,7 +21,7 @@ export function explainLevel(
   violating: readonly number[],
   shouldStop: ShouldStop,
 ): LevelCycle | undefined {
-  const shouldStopShrinking = shareOf(table, shouldStop);
+  const shouldStopShrinking = shareOf({ opCount: operationsIn(table, violating) }, shouldStop);
   const isBroken = (subset: readonly number[]): boolean => {
     const selected = selectTransactions(table, reads, subset);
     return decideLevel(selected, registerReads(selected), level, shouldStopShrinking).verdict === 'broken';
@@ -29,7 +29,7 @@ export function explainLevel(
   const rows = shrinkViolation(violating, isBroken, shouldStopShrinking);
   const selected = selectTransactions(table, reads, rows);
   const selectedReads = registerReads(selected);
-  const cases = inferCases(selected, selectedReads, cycleRules(level), shareOf(table, shouldStop)).map(
+  const cases = inferCases(selected, selectedReads, cycleRules(level), shareOf(selected, shouldStop)).map(
     ({ assumed, edges }) => ({ assumed: assumed.map(inWholeTable), edges: edges.map(inWholeTable) }),
   );
   if (cases.length === 0) return undefined;

@@ -3,6 +3,10 @@
 import { NEVER, OK, TransactionTable } from '../transaction-table.ts';
 import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';
 
+export function operationsIn({ firstOp }: TransactionTable, rows: readonly number[]): number {
+  return rows.reduce((sum, t) => sum + firstOp[t + 1]! - firstOp[t]!, 0);
+}
+
 /**
  * Leaves out operations that order nothing, and reads of what other transactions wrote or of keys that no row writes. `rows` are increasing. Events are numbered
  * without gaps. The name of a key is its row in the whole table.

@@ -37,6 +37,8 @@ export class Intervals implements Precedence {
   readonly ending: IntegerLists;
   readonly #table: TransactionTable;
   readonly #verticesPerRow: number;
+  /** By group: the number of its intervals, other than the initial one. */
+  readonly #writes: Int32Array;
   #count: number;
 
   constructor(table: TransactionTable, reads: RegisterReads, { snapshots, time, known = [] }: OrderRules) {
@@ -50,6 +52,7 @@ export class Intervals implements Precedence {
     this.previous = new Int32Array(size).fill(-1);
     this.predecessors = new IntegerLists(size, table.opCount - writes);
     this.groups = this.#count = perRow * table.keyCount;
+    this.#writes = new Int32Array(this.groups);
     this.group = new Int32Array(intervals);
     this.start = new Int32Array(intervals).fill(BEGINNING);
     this.ends = new IntegerLists(intervals, ends);
@@ -95,6 +98,7 @@ export class Intervals implements Precedence {
   #addInterval(group: number, start: number): number {
     const interval = this.#count++;
     this.group[interval] = group;
+    this.#writes[group]!++;
     this.start[interval] = start;
     this.starting.add(start, interval);
     return interval;
@@ -125,8 +129,13 @@ export class Intervals implements Precedence {
       const write = source[op]!;
       if (isWrite[op] === 1 || write === SKIP || committed[transactionOf[op]!] === 0) continue;
       const reader = this.#readsAt(transactionOf[op]!);
-      this.#addEnd(write === INITIAL ? opKey[op]! : intervalOf[write]!, reader);
-      if (write !== INITIAL) this.predecessors.add(reader, this.#writesAt(transactionOf[write]!));
+      if (write === INITIAL) {
+        this.#addEnd(opKey[op]!, reader);
+        continue;
+      }
+      this.predecessors.add(reader, this.#writesAt(transactionOf[write]!));
+      // Nothing can replace the only write of a key, such as an element of a set.
+      if (this.#writes[opKey[op]!]! > 1) this.#addEnd(intervalOf[write]!, reader);
     }
   }
 

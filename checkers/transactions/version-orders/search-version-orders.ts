@@ -12,11 +12,18 @@ import type { RegisterReads } from '../registers/register-reads.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import type { ShouldStop } from '../work-limit.ts';
 import { BEGINNING, Intervals, type OrderRules } from './intervals.ts';
-import { type Choice, type Constraint, type Reason, reasonOfBoth, reasonOfCycle, verticesOf } from './reason.ts';
+import {
+  type Choice,
+  type Constraint,
+  type Reason,
+  reasonOfBoth,
+  reasonOfCycle,
+  verticesOf,
+} from './reason.ts';
 import { type Overlap, Schedule } from './schedule.ts';
 
 /** The cost of the bookkeeping for one choice. */
-const stepsPerChoice = 20;
+const stepsPerChoice = 50;
 
 export function searchVersionOrders(
   table: TransactionTable,
@@ -77,8 +84,11 @@ class VersionOrderSearch {
     if (start[first] === BEGINNING)
       return this.#force(first, second, { guesses: [], vertices: [], premises: [] });
     const [likely, other] = this.#isLikely(overlap) ? [first, second] : [second, first];
-    const cycle = this.#choose(likely, other, undefined);
-    return cycle === undefined ? undefined : this.#force(other, likely, cycle);
+    // What is forced need not be guessed, and reversing a guess is the expensive part.
+    const againstOther = this.#findCycle(other, likely);
+    if (againstOther !== undefined) return this.#force(likely, other, againstOther);
+    const againstLikely = this.#choose(likely, other, undefined);
+    return againstLikely === undefined ? undefined : this.#force(other, likely, againstLikely);
   }
 
   /** Most stores order writes in real time. Of two concurrent ones, the order that needs the smaller move is tried first. */
@@ -107,13 +117,9 @@ class VersionOrderSearch {
 
   /** Puts the write of `first` before that of `second`, or returns the cycle that this would close. */
   #choose(first: number, second: number, reason: Reason | undefined): Reason | undefined {
-    const { start } = this.#intervals;
     const choice: Choice = { first, second, reason, number: this.#choices++, dependents: undefined };
-    const earlier = start[first] === BEGINNING ? [first] : this.#intervals.partsOf(first);
-    for (const [i, later] of this.#intervals.partsOf(second).entries()) {
-      if (i === earlier.length) break;
-      const constraint = { first: earlier[i]!, second: later, choice };
-      const target = start[later]!;
+    for (const constraint of this.#constraintsOf(choice)) {
+      const target = this.#intervals.start[constraint.second]!;
       if (this.#closesCycle(constraint, target)) {
         this.#retract(choice);
         return this.#explainCycle(constraint, target);
@@ -124,6 +130,25 @@ class VersionOrderSearch {
     }
     for (const guess of reason?.guesses ?? []) (guess.dependents ??= []).push(choice);
     return undefined;
+  }
+
+  /** A cycle that rules out this order. Changes nothing. */
+  #findCycle(first: number, second: number): Reason | undefined {
+    const choice: Choice = { first, second, reason: undefined, number: this.#choices, dependents: undefined };
+    for (const constraint of this.#constraintsOf(choice)) {
+      const target = this.#intervals.start[constraint.second]!;
+      if (this.#closesCycle(constraint, target)) return this.#explainCycle(constraint, target);
+    }
+    return undefined;
+  }
+
+  #constraintsOf(choice: Choice): Constraint[] {
+    const { first, second } = choice;
+    if (this.#intervals.start[first] === BEGINNING) return [{ first, second, choice }];
+    const later = this.#intervals.partsOf(second);
+    return this.#intervals
+      .partsOf(first)
+      .map((earlier, i) => ({ first: earlier, second: later[i]!, choice }));
   }
 
   /** The order of the vertices stays as it is, because it also satisfies fewer constraints. */
