@@ -65,7 +65,7 @@ function checkReads(objects: Objects, { decider, requested }: Limits): Guarantee
     if (decision.verdict !== 'unknown') return { verdict: decision.verdict };
     const reason = shouldStop(0)
       ? `the check ran out of time${progressText(table, decision, 'operations')}`
-      : 'the search is long; use --consistency LEVEL to check one';
+      : 'that would take too long; use --consistency LEVEL to check one';
     return { verdict: 'unknown', reason };
   };
   const causal = check(sessionGuarantees, requested === 'causal');

@@ -10,6 +10,7 @@ import type { LevelDecision } from '../levels.ts';
 import type { RowPair, TransactionTable } from '../transaction-table.ts';
 import type { ShouldStop } from '../work-limit.ts';
 import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';
+import { withEarlyReads } from './with-early-reads.ts';
 
 export interface Visibility {
   /**
@@ -91,7 +92,7 @@ class VisibilityCheck {
       if ('from' in order) return { verdict: 'broken', findRows: () => this.#rowsOfCycle(order) };
       const edges = this.#graph.predecessors.count;
       this.#steps += order.length + edges;
-      const decision = this.#examine(order);
+      const decision = this.#examine(withEarlyReads(this.#table, this.#graph, order));
       if (decision !== undefined) return decision;
       if (this.#graph.predecessors.count === edges) return { verdict: 'holds' };
     }
