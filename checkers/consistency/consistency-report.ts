@@ -28,6 +28,8 @@ export interface ReportInput extends RecordingSettings {
   readonly isPartial?: boolean | undefined;
   /** Invocations of reads that certainly missed a write. */
   readonly missedWrites?: ReadonlySet<number> | undefined;
+  /** A key that is not linearizable. */
+  readonly violatedKey?: string | undefined;
   /** Set if a violation is a loss of data: of a write that was acknowledged, or of one that had only been read. */
   readonly loss?: 'acknowledged' | 'read' | undefined;
   /** Whether the data was still gone after another write. */
@@ -54,6 +56,7 @@ export function consistencyReport(
     loss,
     isLasting = false,
     missedWrites,
+    violatedKey,
     faults = [],
     ...settings
   }: ReportInput,
@@ -70,7 +73,9 @@ export function consistencyReport(
     const sentences = summarySentences({ guarantees }, loss === 'acknowledged' ? fate : undefined);
     return { summary: sentences.join(' '), guarantees };
   }
-  const regular = hasReadAfterWrite(model) ? findWrongReads(history, model, settings, budget) : undefined;
+  const regular = hasReadAfterWrite(model)
+    ? findWrongReads(history, model, settings, budget, violatedKey)
+    : undefined;
   const inRealTime = regular && { [readAfterWrite]: verdictOf(regular, isPartial) };
   // The violations that are shown may leave out the acknowledged add of an element that is lost.
   const wrongReads = regular !== undefined && 'wrong' in regular ? regular.wrong : [];

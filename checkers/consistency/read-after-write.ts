@@ -29,12 +29,13 @@ interface Undecided {
   readonly gaveUp?: GaveUp;
 }
 
-/** `model` is the name of the objects' model. */
+/** `model` is the name of the objects' model. If the register `suspect` has wrong reads, the others are not checked. */
 export function findWrongReads(
   recorded: History,
   model: string,
   { initial, nilReads }: RecordingSettings,
   budget: Budget,
+  suspect?: string,
 ): CheckedReads | Undecided {
   if (!hasReadAfterWrite(model)) return { reason: `a ${model} has no such guarantee` };
   const history = nilReads === 'unknown' ? withoutNilReads(recorded) : recorded;
@@ -42,6 +43,10 @@ export function findWrongReads(
   const stopped = budget.giveUp(0);
   if (stopped !== undefined) return outOfBudget(stopped);
   try {
+    if (suspect !== undefined && check === checkRegularRegisters) {
+      const ofSuspect = checkRegularRegisters(history, initial, checkpointOf(budget), suspect);
+      if (typeof ofSuspect === 'object' && ofSuspect.wrong.length > 0) return ofSuspect;
+    }
     const checked = check(history, initial, checkpointOf(budget));
     return typeof checked === 'string' ? { reason: checked } : checked;
   } catch (error) {

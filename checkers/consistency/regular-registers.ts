@@ -9,11 +9,12 @@ import type { RecordingSettings } from './objects.ts';
 import { RegisterWrites } from './register-writes.ts';
 import type { CheckedReads, OvertakenRead, WrongRead } from './wrong-read.ts';
 
-/** Returns the reason if the history cannot be checked, as a clause that fits after "because". */
+/** Returns the reason if the history cannot be checked, as a clause that fits after "because". By default all keys are checked. */
 export function checkRegularRegisters(
   history: History,
   initial: RecordingSettings['initial'],
   checkpoint: Checkpoint,
+  onlyKey?: string,
 ): CheckedReads | string {
   const { columns, dictionary, found } = history.raw;
   const { type, process, partner, f, key, value } = columns;
@@ -23,12 +24,14 @@ export function checkRegularRegisters(
   const registers = new Registers(history, initial);
   /** By invocation: the newest write on its key that had been acknowledged by then. */
   const newestAt = new Int32Array(type.length);
+  const only = onlyKey === undefined ? undefined : dictionary.intern(onlyKey);
   let operations = 0;
   for (let index = 0; index < type.length; index++) {
     if (process[index] === NEMESIS) continue;
-    checkpoint();
     const isInvocation = type[index] === INVOKE;
     const id = isInvocation ? index : partner[index]!;
+    if (only !== undefined && key[id] !== only) continue;
+    checkpoint();
     const isRead = f[id] === READ;
     const isCas = f[id] === CAS;
     const expected = isCas ? dictionary.member(value[id]!, 0) : NO_PAIR;

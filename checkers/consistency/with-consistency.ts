@@ -24,6 +24,10 @@ export async function withConsistency(
   const losses = violations.filter(isLoss);
   const loss = losses.some(losesAcknowledgedWrite) ? 'acknowledged' : losses.length > 0 ? 'read' : undefined;
   const isLasting = hasLastingLoss(history, losses);
-  const consistency = consistencyReport(history, { ...input, missedWrites, loss, isLasting }, budget);
+  const consistency = consistencyReport(
+    history,
+    { ...input, missedWrites, loss, isLasting, violatedKey: violations[0]?.key },
+    budget,
+  );
   return consistency === undefined ? result : { ...result, consistency };
 }
