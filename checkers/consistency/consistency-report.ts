@@ -15,7 +15,7 @@ import { certainWrites } from './certain-writes.ts';
 import { checkGuarantees, everyVerdict } from './check-guarantees.ts';
 import { convergence } from './convergence.ts';
 import { hasReadAfterWrite, objectKind } from './object-kind.ts';
-import { objectsOf, type RecordingSettings } from './objects.ts';
+import { type Objects, objectsOf, type RecordingSettings } from './objects.ts';
 import { findWrongReads } from './read-after-write.ts';
 import { RuleDecider } from './rule-decider.ts';
 import { staleReads } from './stale-reads.ts';
@@ -97,12 +97,25 @@ export function consistencyReport(
   const healed = Math.max(-1, ...spans.map(({ endIndex }) => endIndex ?? history.length));
   const convergenceResult = convergence(history, table, reads, certain, healed);
   const faultsByNode = nodeFaults(history, faults, nodesIn(history), history.time(history.length - 1));
+  const decider = new RuleDecider(budget);
+  if (violatedKey !== undefined) decider.suspect(objects, rowsOn(violatedKey, history, objects));
   const parts = {
-    guarantees: { ...checkGuarantees(objects, isPartial, new RuleDecider(budget)), ...inRealTime },
+    guarantees: { ...checkGuarantees(objects, isPartial, decider), ...inRealTime },
     ...(stale.length > 0 && { staleReads: ageStatistics(history, stale, faultsByNode, isTimeless) }),
     ...(!isPartial && !isTimeless && convergenceResult.judged > 0 && { convergence: convergenceResult }),
   };
   return { summary: summarySentences(parts, hasLostData ? fate : undefined).join(' '), ...parts };
+}
+
+/** The operations on the key that took effect. */
+function rowsOn(key: string, history: History, { table, reads }: Objects): number[] {
+  const { columns, dictionary } = history.raw;
+  const wanted = dictionary.intern(key);
+  const rows: number[] = [];
+  for (let t = 0; t < table.size; t++) {
+    if (columns.key[table.invoked[t]!] === wanted && reads.committed[t] === 1) rows.push(t);
+  }
+  return rows;
 }
 
 function verdictOf(checked: ReturnType<typeof findWrongReads>, isPartial: boolean): GuaranteeVerdict {

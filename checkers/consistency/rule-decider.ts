@@ -17,9 +17,12 @@ interface Knowledge {
   readonly decisions: Map<string, LevelDecision>;
   /** By row: the one before it in its session. */
   before?: Int32Array;
-  /** A few operations that violate causal consistency. */
-  notCausal?: Selection;
+  /** A few operations that are likely to violate any rules, which saves a pass over the whole history. */
+  suspects?: Selection;
 }
+
+/** Trying more rows first would cost about as much as it saves. */
+const maxSuspectFraction = 0.2;
 
 /** Serves one check. It makes each decision only once, so an explanation can ask again for those behind the verdict. */
 export class RuleDecider {
@@ -31,14 +34,24 @@ export class RuleDecider {
     this.shouldStop = stopConditionOf(budget);
   }
 
+  /** Has each decision try these rows first. They are increasing, and took effect. */
+  suspect(operations: Operations, rows: readonly number[]): void {
+    if (rows.length <= maxSuspectFraction * operations.table.size)
+      this.#knowledgeOf(operations).suspects = selectRows(operations, rows);
+  }
+
   decide(operations: Operations, rules: Rules, shouldStop = this.shouldStop): LevelDecision {
     if (operations.table.opCount === 0) return { verdict: 'holds' };
-    const knowledge = this.#knowledge.getOrInsertComputed(operations.reads, () => ({ decisions: new Map() }));
+    const knowledge = this.#knowledgeOf(operations);
     const { decisions } = knowledge;
     const decision =
       decisions.get(String(rules)) ?? this.#decideAnew(operations, rules, knowledge, shouldStop);
     if (decision.verdict !== 'unknown') decisions.set(String(rules), decision);
     return decision;
+  }
+
+  #knowledgeOf({ reads }: Operations): Knowledge {
+    return this.#knowledge.getOrInsertComputed(reads, () => ({ decisions: new Map() }));
   }
 
   #decideAnew(
@@ -52,13 +65,11 @@ export class RuleDecider {
     if (causal?.verdict === 'broken' && rules === 'sequential') return causal;
     if (shouldStop(table.opCount)) return { verdict: 'unknown', progress: 0 };
     if (rules === 'sequential') return decideSequential(operations, shouldStop);
-    if (causal?.verdict === 'broken') {
-      // The same operations often violate weaker rules too, which saves a pass over the whole history.
-      knowledge.notCausal ??= selectRows(operations, withOrderingReads(operations, causal.findRows()));
-      const { rows } = knowledge.notCausal;
-      if (this.decide(knowledge.notCausal, rules, shouldStop).verdict === 'broken')
-        return { verdict: 'broken', findRows: () => rows };
-    }
+    if (causal?.verdict === 'broken' && knowledge.suspects === undefined)
+      this.suspect(operations, withOrderingReads(operations, causal.findRows()));
+    const { suspects } = knowledge;
+    if (suspects !== undefined && this.decide(suspects, rules, shouldStop).verdict === 'broken')
+      return { verdict: 'broken', findRows: () => suspects.rows };
     knowledge.before ??= sessionPredecessors(table, reads.committed);
     return decideSessions(
       table,
