@@ -15,8 +15,9 @@ import { certainWrites } from './certain-writes.ts';
 import { checkGuarantees, everyVerdict } from './check-guarantees.ts';
 import { convergence } from './convergence.ts';
 import { hasReadAfterWrite, objectKind } from './object-kind.ts';
-import { objectsOf, type RecordingSettings } from './objects.ts';
+import { type Objects, objectsOf, type RecordingSettings } from './objects.ts';
 import { findWrongReads } from './read-after-write.ts';
+import { RuleDecider } from './rule-decider.ts';
 import { staleReads } from './stale-reads.ts';
 import { summarySentences } from './summary-sentences.ts';
 import { isLostElement } from './wrong-read.ts';
@@ -27,6 +28,8 @@ export interface ReportInput extends RecordingSettings {
   readonly isPartial?: boolean | undefined;
   /** Invocations of reads that certainly missed a write. */
   readonly missedWrites?: ReadonlySet<number> | undefined;
+  /** A key that is not linearizable. */
+  readonly violatedKey?: string | undefined;
   /** Set if a violation is a loss of data: of a write that was acknowledged, or of one that had only been read. */
   readonly loss?: 'acknowledged' | 'read' | undefined;
   /** Whether the data was still gone after another write. */
@@ -53,6 +56,7 @@ export function consistencyReport(
     loss,
     isLasting = false,
     missedWrites,
+    violatedKey,
     faults = [],
     ...settings
   }: ReportInput,
@@ -69,7 +73,9 @@ export function consistencyReport(
     const sentences = summarySentences({ guarantees }, loss === 'acknowledged' ? fate : undefined);
     return { summary: sentences.join(' '), guarantees };
   }
-  const regular = hasReadAfterWrite(model) ? findWrongReads(history, model, settings, budget) : undefined;
+  const regular = hasReadAfterWrite(model)
+    ? findWrongReads(history, model, settings, budget, violatedKey)
+    : undefined;
   const inRealTime = regular && { [readAfterWrite]: verdictOf(regular, isPartial) };
   // The violations that are shown may leave out the acknowledged add of an element that is lost.
   const wrongReads = regular !== undefined && 'wrong' in regular ? regular.wrong : [];
@@ -91,12 +97,25 @@ export function consistencyReport(
   const healed = Math.max(-1, ...spans.map(({ endIndex }) => endIndex ?? history.length));
   const convergenceResult = convergence(history, table, reads, certain, healed);
   const faultsByNode = nodeFaults(history, faults, nodesIn(history), history.time(history.length - 1));
+  const decider = new RuleDecider(budget);
+  if (violatedKey !== undefined) decider.suspect(objects, rowsOn(violatedKey, history, objects));
   const parts = {
-    guarantees: { ...checkGuarantees(objects, isPartial, budget), ...inRealTime },
+    guarantees: { ...checkGuarantees(objects, isPartial, decider), ...inRealTime },
     ...(stale.length > 0 && { staleReads: ageStatistics(history, stale, faultsByNode, isTimeless) }),
     ...(!isPartial && !isTimeless && convergenceResult.judged > 0 && { convergence: convergenceResult }),
   };
   return { summary: summarySentences(parts, hasLostData ? fate : undefined).join(' '), ...parts };
+}
+
+/** The operations on the key that took effect. */
+function rowsOn(key: string, history: History, { table, reads }: Objects): number[] {
+  const { columns, dictionary } = history.raw;
+  const wanted = dictionary.intern(key);
+  const rows: number[] = [];
+  for (let t = 0; t < table.size; t++) {
+    if (columns.key[table.invoked[t]!] === wanted && reads.committed[t] === 1) rows.push(t);
+  }
+  return rows;
 }
 
 function verdictOf(checked: ReturnType<typeof findWrongReads>, isPartial: boolean): GuaranteeVerdict {

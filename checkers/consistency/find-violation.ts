@@ -7,68 +7,55 @@ import { keyText } from '../transactions/explain/value-text.ts';
 import { PROCESS, RW, WR, WW } from '../transactions/graph/graph.ts';
 import type { CycleEdge } from '../transactions/graph/shortest-cycle.ts';
 import { inferCycle } from '../transactions/registers/infer-cycle.ts';
-import { INITIAL, registerReads } from '../transactions/registers/register-reads.ts';
-import { selectTransactions } from '../transactions/registers/select-transactions.ts';
+import { INITIAL } from '../transactions/registers/register-reads.ts';
+import { operationsIn } from '../transactions/registers/select-transactions.ts';
 import { shrinkViolation } from '../transactions/registers/shrink-violation.ts';
-import type { ElementTable } from './element-table.ts';
-import { keepsGuarantees } from './keeps-guarantees.ts';
+import { shareOf } from '../transactions/work-limit.ts';
 import type { Objects } from './objects.ts';
-import { isNeverSequential } from './sequential.ts';
+import type { RuleDecider, Rules } from './rule-decider.ts';
+import { type Selection, selectRows, withOrderingReads } from './select-rows.ts';
 
 export interface Violation {
   readonly rows: readonly number[];
   /**
-   * The cycle that their order would have to form; empty if a read returned a value that was never written.
+   * The cycle that their order would have to form; empty if a read returned a value that was never written, or if none was found.
    */
   readonly steps: readonly CycleStep[];
 }
 
-/** Undefined if the initial state is unknown and this interpretation does not violate the guarantee. */
+/** Undefined if the guarantee is not known to be violated, as in one interpretation of an unknown initial state. */
 export function findViolation(
   objects: Objects,
   guarantee: Guarantee,
-  shouldStop: () => boolean,
+  decider: RuleDecider,
 ): Violation | undefined {
-  const { table, reads } = objects;
+  const { table } = objects;
   const unwritten = findGarbageRead(objects);
   if (unwritten.length > 0) return { rows: unwritten, steps: [] };
-  const checked = guaranteesWith(objects, guarantee);
-  const isBrokenBy = (rows: readonly number[]): boolean =>
-    isBroken(select(objects, rows), checked, shouldStop);
-  const all = Array.from({ length: table.size }, (_, t) => t).filter((t) => reads.committed[t] === 1);
-  if (objects.anyStart !== undefined && !isBrokenBy(all)) return undefined;
-  const rows = shrinkViolation(all, isBrokenBy);
-  const selection = select(objects, rows);
-  const edges = inferCycle(selection.table, registerReads(selection.table), {
-    snapshots: false,
-    time: 'sessions',
-    known: selection.inOrder.map(([from, to]) => ({ from, to, kind: WW, about: -1 })),
-  });
+  const rules = rulesFor(objects, guarantee, decider);
+  const decision = decider.decide(objects, rules);
+  if (decision.verdict !== 'broken') return undefined;
+  const violating = withOrderingReads(objects, decision.findRows());
+  const shouldStopShrinking = shareOf(table, decider.shouldStop);
+  // Selecting visits all operations of the rows, and a read of a set has one for each element.
+  const isBroken = (rows: readonly number[]): boolean =>
+    !shouldStopShrinking(operationsIn(table, rows) + objects.inOrder.length) &&
+    decider.decide(selectRows(objects, rows), rules, shouldStopShrinking).verdict === 'broken';
+  const rows = shrinkViolation(violating, isBroken, shouldStopShrinking);
+  const selection = selectRows(objects, rows);
+  const known = selection.inOrder.map(([from, to]) => ({ from, to, kind: WW, about: -1 }));
+  const edges = inferCycle(
+    selection.table,
+    selection.reads,
+    { snapshots: false, time: 'sessions', known },
+    shareOf(selection.table, decider.shouldStop),
+  );
   const steps = edges.map((edge) => ({
     from: table.invoked[rows[edge.from]!]!,
     to: table.invoked[rows[edge.to]!]!,
     because: explainEdge(selection, objects, edge),
   }));
   return { rows, steps };
-}
-
-/** A few rows as a table of their own. */
-interface Selection extends ElementTable {
-  readonly rows: readonly number[];
-}
-
-function select({ table, reads, inOrder, shownBy }: Objects, rows: readonly number[]): Selection {
-  const indexes = new Map(rows.map((row, index) => [row, index]));
-  const shown = inOrder.flatMap(([first, second], i) => {
-    const [a, b, reader] = [first, second, shownBy[i]!].map((row) => indexes.get(row));
-    return a === undefined || b === undefined || reader === undefined ? [] : [{ a, b, reader }];
-  });
-  return {
-    table: selectTransactions(table, reads, rows),
-    inOrder: shown.map(({ a, b }) => [a, b]),
-    shownBy: shown.map(({ reader }) => reader),
-    rows,
-  };
 }
 
 /**
@@ -87,28 +74,14 @@ function findGarbageRead({ table, reads, anyStart }: Objects): readonly number[]
 }
 
 /** A session guarantee is checked together with those before it that hold, as {@link checkGuarantees} does. */
-function guaranteesWith(
-  { table, reads, inOrder }: Objects,
-  guarantee: Guarantee,
-): 'sequential' | readonly SessionGuarantee[] {
+function rulesFor(objects: Objects, guarantee: Guarantee, decider: RuleDecider): Rules {
   if (guarantee === 'sequential') return guarantee;
   if (guarantee === 'causal') return sessionGuarantees;
   const holding: SessionGuarantee[] = [];
   for (const each of sessionGuarantees.slice(0, sessionGuarantees.indexOf(guarantee))) {
-    if (keepsGuarantees(table, reads, [...holding, each], inOrder) === true) holding.push(each);
+    if (decider.decide(objects, [...holding, each]).verdict === 'holds') holding.push(each);
   }
   return [...holding, guarantee];
-}
-
-function isBroken(
-  { table, inOrder }: Selection,
-  checked: 'sequential' | readonly SessionGuarantee[],
-  shouldStop: () => boolean,
-): boolean {
-  const reads = registerReads(table);
-  return checked === 'sequential'
-    ? isNeverSequential({ table, inOrder }, reads, shouldStop)
-    : keepsGuarantees(table, reads, checked, inOrder) === false;
 }
 
 function explainEdge(

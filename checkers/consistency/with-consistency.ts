@@ -1,14 +1,11 @@
 // Annotates a linearizability violation with the weaker guarantees that still hold.
 
-import { type Budget, type CheckResult, withDeadline } from '../checker.ts';
+import type { Budget, CheckResult } from '../checker.ts';
 import type { History } from '../history/history.ts';
 import { isLoss, losesAcknowledgedWrite } from '../known-violations.ts';
 import type { ReportInput } from './consistency-report.ts';
 import { hasLastingLoss } from './lasting-loss.ts';
 import { asSuspectedLoss, linearizabilityCheckers } from './missing-data.ts';
-
-/** The verdict is settled, and the user is waiting for it. */
-const maxMs = 2_000;
 
 export async function withConsistency(
   result: CheckResult,
@@ -29,8 +26,8 @@ export async function withConsistency(
   const isLasting = hasLastingLoss(history, losses);
   const consistency = consistencyReport(
     history,
-    { ...input, missedWrites, loss, isLasting },
-    withDeadline(maxMs, budget),
+    { ...input, missedWrites, loss, isLasting, violatedKey: violations[0]?.key },
+    budget,
   );
   return consistency === undefined ? result : { ...result, consistency };
 }
