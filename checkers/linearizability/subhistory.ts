@@ -15,6 +15,11 @@ export interface Subhistory<State> {
   operations(): readonly Operation[];
   /** Undefined if the model has no `move`, or if a move forbids a state. Created on the first call. */
   moves(): Moves | undefined;
+  /**
+   * Like `moves`, but also if a move forbids a state.
+   * @internal
+   */
+  registerColumns?(): RegisterColumns;
   /** Verifies an order without creating an object for each operation. */
   replay?(): Replay;
 }
@@ -59,6 +64,12 @@ export interface Moves {
   readonly completed: Int32Array;
   /** All state numbers are smaller than this. */
   readonly states: number;
+}
+
+/** @internal */
+export interface RegisterColumns extends Moves {
+  /** The number of the only state in which the operation is illegal, or NONE. Absent if no operation has one. */
+  readonly forbids?: Int32Array | undefined;
 }
 
 /** Undefined if the model has no `move`, or if an operation forbids a state. */

@@ -70,7 +70,7 @@ export const orderLines: readonly Form[] = [
     (evidence, calls, text) => isOrdered(calls) && endsIn(evidence, calls, text),
   ),
   form`no operation can come first: the initial state is ${rest}`((_, text) =>
-    /^(?:absent|unknown|0|free|\[\]|\{…?\})$/.test(text),
+    /^(?:absent|unknown|0|free|\[…?\]|\{…?\})$/.test(text),
   ),
   form`${call} ${cannot}, because it was invoked after ${numberedNoun} had completed, so that operation must come first`(
     (_, later, _cannot, first) => precedes(first, later),

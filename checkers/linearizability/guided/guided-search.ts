@@ -10,7 +10,7 @@ import { ModelGuide } from './model-guide.ts';
 import { MoveGuide } from './move-guide.ts';
 
 export const guidedSearch: Algorithm = guidedBy((subhistory) => {
-  const moves = subhistory.moves();
+  const moves = subhistory.registerColumns?.() ?? subhistory.moves();
   return moves === undefined ? new ModelGuide(subhistory) : new MoveGuide(moves);
 });
 

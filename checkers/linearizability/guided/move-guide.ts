@@ -1,6 +1,6 @@
 // Guides the search through a register, whose moves tell which change makes an operation legal.
 
-import { INITIAL, type Moves, NEVER, NONE } from '../subhistory.ts';
+import { INITIAL, NEVER, NONE, type RegisterColumns } from '../subhistory.ts';
 import {
   CRASHED_LEAVES_WANTED_STATE,
   type Guide,
@@ -16,10 +16,12 @@ export class MoveGuide implements Guide {
   readonly completed: Int32Array;
   readonly #needs: Int32Array;
   readonly #leaves: Int32Array;
+  readonly #forbids: Int32Array | undefined;
   readonly #earlierStates: number[] = [];
   #state = INITIAL;
 
-  constructor({ invoked, completed, needs, leaves }: Moves) {
+  constructor({ invoked, completed, needs, leaves, forbids }: RegisterColumns) {
+    this.#forbids = forbids;
     this.invoked = invoked;
     this.completed = completed;
     this.#needs = needs;
@@ -27,6 +29,7 @@ export class MoveGuide implements Guide {
   }
 
   observes(row: number): boolean {
+    if (this.#forbids?.[row] === this.#state) return false;
     return this.#leaves[row] === NONE && (this.#needs[row] === this.#state || this.#needs[row] === NONE);
   }
 

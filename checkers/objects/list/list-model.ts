@@ -61,15 +61,18 @@ function withUnknownStart({ keyed, describe, isObserver }: Model<Sequence>): Mod
         return next.ok ? legal({ values: next.state, isWhole }) : next;
       }
       if (!Array.isArray(seen) || !hasAll(seen, values))
-        return illegal(() => `it read ${canonicalJson(seen)} where the list ended with ${describe(values)}`);
+        return illegal(() => `it read ${canonicalJson(seen)} where the list was ${describeEnd(values)}`);
       return legal({ values: seen.reduce<Sequence>((start, one) => start.with(one), empty), isWhole: true });
     },
     key: ({ values, isWhole }) => 2 * values.number + Number(isWhole),
-    describe: ({ values, isWhole }) =>
-      isWhole ? describe(values) : `[${['…', ...values.values().map(canonicalJson)].join()}]`,
+    describe: ({ values, isWhole }) => (isWhole ? describe(values) : describeEnd(values)),
     // A read determines the state, so the operations before it matter.
     isObserver: (call, result) => result === undefined && isObserver(call, result),
   };
+}
+
+function describeEnd(appended: Sequence): string {
+  return `[${['…', ...appended.values().map(canonicalJson)].join()}]`;
 }
 
 function step(state: Sequence, call: Call, result: Result | undefined): Step<Sequence> {

@@ -6,7 +6,14 @@ import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import type { Partition } from '../../linearizability/partition.ts';
-import { INITIAL, type Moves, NEVER, NONE, type Subhistory } from '../../linearizability/subhistory.ts';
+import {
+  INITIAL,
+  type Moves,
+  NEVER,
+  NONE,
+  type RegisterColumns,
+  type Subhistory,
+} from '../../linearizability/subhistory.ts';
 import type { Replay } from '../../linearizability/verify.ts';
 import type { Model } from '../../model.ts';
 import { ValueNumbers } from './value-numbers.ts';
@@ -15,6 +22,8 @@ const OK = typeCode.ok;
 /** In place of a value number: no value, and a value that no operation leaves. */
 const NOTHING = NO_PAIR;
 const IMPOSSIBLE = NO_PAIR - 1;
+/** In `leaves`: the operation is a failed cas, which is legal in every state but the one in `needs`. */
+const FORBIDS = NO_PAIR - 2;
 
 /** Undefined if the register does not support a call. */
 export function partitionRegister<State>(
@@ -22,7 +31,6 @@ export function partitionRegister<State>(
   model: Model<State>,
 ): Partition<State> | undefined {
   const { columns, dictionary, found, untold } = history.raw;
-  if (untold.size > 0) return undefined;
   const { type, process, partner, f, value } = columns;
   const [read, write, cas, remove] = ['read', 'write', 'cas', 'delete'].map((name) =>
     dictionary.intern(name),
@@ -36,7 +44,7 @@ export function partitionRegister<State>(
     if (type[index] !== INVOKE || process[index] === NEMESIS) continue;
     const end = partner[index] as number;
     const outcome = end === ABSENT ? INFO : (type[end] as number);
-    if (outcome === FAIL && !found.has(end)) continue;
+    if (outcome === FAIL && !found.has(end) && !untold.has(end)) continue;
     const argument = value[index] as number;
     let needs = NOTHING;
     let leaves = NOTHING;
@@ -48,7 +56,8 @@ export function partitionRegister<State>(
       needs = pairs[2 * argument] as number;
       leaves = pairs[2 * argument + 1] as number;
     } else return undefined;
-    if (outcome === FAIL) {
+    if (outcome === FAIL && untold.has(end)) leaves = FORBIDS;
+    else if (outcome === FAIL) {
       const seen = found.get(end) as number;
       needs = seen === needs ? IMPOSSIBLE : seen;
       leaves = NOTHING;
@@ -129,7 +138,7 @@ class RegisterSubhistory<State> implements Subhistory<State> {
   readonly key: string | undefined;
   readonly rows: KeyOperations;
   readonly #history: History;
-  #moves: Moves | undefined;
+  #columns: RegisterColumns | undefined;
   #operations: readonly Operation[] | undefined;
 
   constructor(history: History, model: Model<State>, key: string | undefined, rows: KeyOperations) {
@@ -152,39 +161,52 @@ class RegisterSubhistory<State> implements Subhistory<State> {
     return this.#operations;
   }
 
-  moves(): Moves {
-    this.#moves ??= numberValues(
+  moves(): Moves | undefined {
+    const columns = this.registerColumns();
+    return columns.forbids === undefined ? columns : undefined;
+  }
+
+  registerColumns(): RegisterColumns {
+    this.#columns ??= numberValues(
       this.rows,
       this.#history.raw.dictionary.intern(this.model.init() as Json | undefined),
     );
-    return this.#moves;
+    return this.#columns;
   }
 
   replay(): Replay {
-    return replayOf(this.moves());
+    return replayOf(this.registerColumns());
   }
 }
 
 /** Changes the columns. The initial value gets the number INITIAL. */
-function numberValues(rows: KeyOperations, initial: number): Moves {
+function numberValues(rows: KeyOperations, initial: number): RegisterColumns {
   const { needs, leaves, invoked, completed } = rows;
+  const forbids = leaves.includes(FORBIDS) ? new Int32Array(needs.length).fill(NONE) : undefined;
   const values = new ValueNumbers(2 * needs.length + 1);
   values.of(initial);
   for (let row = 0; row < needs.length; row++) {
     const needed = needs[row]!;
     const left = leaves[row]!;
+    if (left === FORBIDS) {
+      forbids![row] = values.of(needed);
+      needs[row] = NONE;
+      leaves[row] = NONE;
+      continue;
+    }
     needs[row] = needed === NOTHING ? NONE : values.of(needed);
     leaves[row] = left === NOTHING || left === needed ? NONE : values.of(left);
   }
-  return { needs, leaves, invoked, completed, states: values.count };
+  return { needs, leaves, invoked, completed, states: values.count, forbids };
 }
 
-function replayOf({ needs, leaves, invoked, completed }: Moves): Replay {
+function replayOf({ needs, leaves, invoked, completed, forbids }: RegisterColumns): Replay {
   let state = INITIAL;
   return {
     invokedAt: (row) => invoked[row] as number,
     completedAt: (row) => (completed[row] === NEVER ? Infinity : (completed[row] as number)),
     step(row) {
+      if (forbids?.[row] === state) return false;
       if (needs[row] !== NONE && needs[row] !== state) return completed[row] === NEVER;
       if (leaves[row] !== NONE) state = leaves[row] as number;
       return true;

@@ -41,8 +41,8 @@ it('continues a run that it cannot check, with one note', () => {
 it('continues the run if its checker fails', () => {
   const broken = {
     ...register(),
-    key: () => {
-      throw new Error('no key today');
+    step: () => {
+      throw new Error('no step today');
     },
   };
   const { failFast, notes } = watched(
@@ -50,5 +50,5 @@ it('continues the run if its checker fails', () => {
     ops(['write', 1]),
   );
   expect(failFast.signal.aborted).toBe(false);
-  expect(notes).toEqual(['--fail-fast stopped working: no key today']);
+  expect(notes).toEqual(['--fail-fast stopped working: no step today']);
 });
