@@ -13,7 +13,7 @@ import type { Subhistory } from './subhistory.ts';
 import type { KeyVerdict } from './summary.ts';
 
 /** What a key may search in one turn. It earns most of that by getting further, so a long key that is stuck holds up no others. */
-export type TurnLimits = Required<Omit<Limits, 'budget'>>;
+export type TurnLimits = Required<Omit<Limits, 'budget' | 'stuckAt'>>;
 
 const FIRST_TURN: TurnLimits = { configurations: 3_000, configurationsPerEvent: 5 };
 const EFFORT_GROWTH = 16;

@@ -113,7 +113,7 @@ function numberOf<V>(node: Node<V> | undefined, numbers: Map<string, number>): n
   if (node === undefined) return 0;
   if (node.number !== undefined) return node.number;
   const children = node.children === noChildren ? [] : node.children.map((child) => numberOf(child, numbers));
-  const contents = `${children.some(Boolean) ? children.join() : ''} ${typeof node.value} ${node.value}`;
+  const contents = `${children.some(Boolean) ? children.join() : ''} ${typeof node.value} ${String(node.value)}`;
   node.number = numbers.getOrInsert(contents, numbers.size + 1);
   return node.number;
 }

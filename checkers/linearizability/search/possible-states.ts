@@ -59,7 +59,8 @@ export class PossibleStates<State> {
     const call = end[row] === NEVER ? undefined : { isLegal: false, unchanged: new Set<number>() };
     if (call !== undefined) this.#open.set(row, call);
     else if (this.#crashed.getOrInsert(classOf[row]!, row) !== row) return;
-    for (const state of [...this.#states.keys()]) this.#try(row, state, call);
+    const earlierStates = [...this.#states.keys()];
+    for (const state of earlierStates) this.#try(row, state, call);
     this.#count(this.#states.size);
     for (let state = this.#untried.pop(); state !== undefined; state = this.#untried.pop()) {
       if (this.#states.size > MAX_STATES + MAX_STATES_PER_CRASHED_CALL * this.#crashed.size) {

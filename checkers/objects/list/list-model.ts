@@ -48,11 +48,11 @@ interface ListEnd {
   readonly isWhole: boolean;
 }
 
-function withUnknownStart({ keyed, describe, isObserver }: Model<Sequence>): Model<ListEnd> {
+function withUnknownStart(model: Model<Sequence>): Model<ListEnd> {
   const empty = new Sequence();
   return {
     name,
-    keyed,
+    keyed: model.keyed,
     init: () => ({ values: empty, isWhole: false }),
     step({ values, isWhole }, call, result) {
       const seen = result?.value ?? [];
@@ -65,9 +65,9 @@ function withUnknownStart({ keyed, describe, isObserver }: Model<Sequence>): Mod
       return legal({ values: seen.reduce<Sequence>((start, one) => start.with(one), empty), isWhole: true });
     },
     key: ({ values, isWhole }) => 2 * values.number + Number(isWhole),
-    describe: ({ values, isWhole }) => (isWhole ? describe(values) : describeEnd(values)),
+    describe: ({ values, isWhole }) => (isWhole ? model.describe(values) : describeEnd(values)),
     // A read determines the state, so the operations before it matter.
-    isObserver: (call, result) => result === undefined && isObserver(call, result),
+    isObserver: (call, result) => result === undefined && model.isObserver(call, result),
   };
 }
 

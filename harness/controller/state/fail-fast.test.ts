@@ -50,5 +50,5 @@ it('continues the run if its checker fails', () => {
     ops(['write', 1]),
   );
   expect(failFast.signal.aborted).toBe(false);
-  expect(notes).toEqual(['--fail-fast stopped working: no step today']);
+  expect(notes).toEqual(['--fail-fast stopped working: step threw for write: no step today']);
 });
