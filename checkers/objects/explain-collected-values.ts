@@ -44,7 +44,22 @@ const listCalls: Calls = {
   stays: () => 'an appended value stays in the list',
 };
 
-export function explainSet<State>(input: ExplanationInput<State>): Explanation | undefined {
+/** The patterns compare pairs of observations, and shrinking may have left thousands. */
+const MAX_OBSERVATIONS = 12;
+
+function withLastObservations<State>(input: ExplanationInput<State>): ExplanationInput<State> {
+  const { operations, culprit } = input.shrunk;
+  const early = new Set(operations.filter(isObservation).slice(0, -MAX_OBSERVATIONS));
+  const kept = operations.filter((one) => one.id === culprit.id || !early.has(one));
+  return { ...input, shrunk: { ...input.shrunk, operations: kept } };
+}
+
+function isObservation({ call }: Operation): boolean {
+  return call.f === 'read' || call.f === 'contains';
+}
+
+export function explainSet<State>(whole: ExplanationInput<State>): Explanation | undefined {
+  const input = withLastObservations(whole);
   const missing = (one: Operation, other: Operation): Json | undefined =>
     missedValue(input, one, other, input.shrunk.culprit);
   return (
@@ -60,7 +75,8 @@ export function explainSet<State>(input: ExplanationInput<State>): Explanation |
   );
 }
 
-export function explainList<State>(input: ExplanationInput<State>): Explanation | undefined {
+export function explainList<State>(whole: ExplanationInput<State>): Explanation | undefined {
+  const input = withLastObservations(whole);
   return (
     appendedTwice(input) ??
     readsDisagree(input, (one, other) => {
@@ -114,7 +130,7 @@ function neverOrLost<State>(input: ExplanationInput<State>, calls: Calls): Expla
   const { operations, culprit } = shrunk;
   const isNew = ['[]', '{}'].includes(model.describe(model.init()));
   const observations = [culprit, ...operations.filter(({ id }) => id !== culprit.id)].filter(
-    (by) => ['read', 'contains'].includes(by.call.f) && isDone(by) && by.completedAt <= culprit.completedAt,
+    (by) => isObservation(by) && isDone(by) && by.completedAt <= culprit.completedAt,
   );
   for (const by of observations) {
     const put = keysOf(valuesCalled(input, calls.put, by));
@@ -193,11 +209,12 @@ function repeated<State>(input: ExplanationInput<State>): Explanation | undefine
 /** Explains an element that was observed after its removal. */
 function cameBack<State>(input: ExplanationInput<State>): Explanation | undefined {
   const { operations } = input.shrunk;
+  const observations = operations.filter(isObservation);
   for (const removal of operations.filter(
     ({ call, result }) => call.f === 'remove' && result !== undefined,
   )) {
     const { value } = removal.call;
-    const by = operations.find((one) => isBefore(removal, one) && includes(seenBy(one), value));
+    const by = observations.find((one) => isBefore(removal, one) && includes(seenBy(one), value));
     if (by === undefined || callsOf(input, 'add', value, by).some((put) => !isBefore(put, removal))) continue;
     return {
       shape: 'resurrected-element',

@@ -87,7 +87,8 @@ function excerptAround<State>(
   const { model } = subhistory;
   const start = minOf([candidate, ...violation.operations].map(({ invokedAt }) => invokedAt));
   const end = maxOf([candidate, ...violation.operations].map(({ completedAt }) => completedAt));
-  if (end === Infinity) return undefined;
+  // The repeat of a cas may have had no effect, so it says nothing about the unknown state.
+  if (end === Infinity || model.move?.(candidate.call, undefined).needs !== undefined) return undefined;
   const operations = between(model, subhistory.operations(), start, end);
   const excerpt = withRepeat(subhistoryOf(model, operations), candidate);
   const anyState = fromAnyState(excerpt.model);

@@ -143,3 +143,9 @@ it('a known repeat hides no other violation, even behind the keys that are expla
   expect(await shapesOf(repeats)).toEqual(new Set(['applied-twice']));
   expect(await shapesOf([...repeats, loss])).toEqual(new Set(['applied-twice', 'impossible-count']));
 });
+
+it('a cas whose repeat may have had no effect leaves the initial state open', async () => {
+  const steps =
+    '3 invoke cas [5,0]; 4 invoke cas [1,0]; 0 invoke cas [0,1]; 2 invoke read; 4 fail cas [1,0] unmatched; 2 ok read 1; 0 ok cas [0,1]; 3 ok cas [5,0]';
+  expect(await violationsOf(casRegister(), expand(steps))).toHaveLength(1);
+});

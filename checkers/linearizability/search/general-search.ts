@@ -3,9 +3,9 @@
 import type { Algorithm, Decision, Limits } from '../algorithm.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { Effort } from './effort.ts';
-import { Refutation } from './refutation.ts';
+import { refuterOf } from './refutation.ts';
 import { searchInTurns } from './take-turns.ts';
-import { timelineOf } from './timeline.ts';
+import { type Timeline, timelineOf } from './timeline.ts';
 import { ObserverChangedState } from './transitions.ts';
 import { FieldWasRead, UnreadFields } from './unread-fields.ts';
 
@@ -49,20 +49,26 @@ function searchRows<State>(subhistory: Subhistory<State>, limits: Limits, unread
   const { model, size } = subhistory;
   const { stuckAt, configurations = Infinity, configurationsPerEvent = 0 } = limits;
   const effort = new Effort(limits.budget, configurations + configurationsPerEvent * 2 * size);
-  const refutation = new Refutation(subhistory, effort, limits.budget, unread);
+  let madeTimeline: Timeline | undefined;
+  const timeline = (): Timeline => (madeTimeline ??= timelineOf(subhistory, unread));
+  const completionAt = (event: number): number =>
+    subhistory.operation((timeline().events[event] as number) >> 1).completedAt;
+  // In models without moves, the violation may depend on results that were recorded after this position.
+  const invalidAt = (reached: number, spent: number): Decision => ({
+    validity: 'invalid',
+    reached,
+    by: model.move === undefined ? Infinity : reached,
+    configurations: spent,
+  });
+  const refute = refuterOf(subhistory, timeline, effort, limits.budget);
   return effort.decide(() => {
-    if (stuckAt !== undefined && size >= LONG_KEY_OPERATIONS && refutation.refutesPrefix(stuckAt))
-      return { validity: 'invalid', reached: stuckAt, by: stuckAt, configurations: effort.configurations };
-    const timeline = timelineOf(subhistory, unread);
-    const completionAt = (event: number): number =>
-      subhistory.operation((timeline.events[event] as number) >> 1).completedAt;
-    const isHopeless = (event: number): boolean => refutation.refutes(timeline, event, completionAt(event));
-    const found = searchInTurns(model, timeline, { ...limits, width: INITIAL_BEAM_WIDTH, isHopeless });
-    const decision = { ...found, configurations: found.configurations + effort.configurations };
-    if (decision.validity === 'valid' || decision.reached === undefined) return decision;
-    const reached = completionAt(decision.reached);
-    if (decision.validity === 'unknown') return { ...decision, reached };
-    // In models without moves, the violation may depend on results that were recorded after this position.
-    return { ...decision, reached, by: model.move === undefined ? Infinity : reached };
+    if (stuckAt !== undefined && size >= LONG_KEY_OPERATIONS && refute(stuckAt))
+      return invalidAt(stuckAt, effort.configurations);
+    const isHopeless = (event: number): boolean => refute(completionAt(event));
+    const found = searchInTurns(model, timeline(), { ...limits, width: INITIAL_BEAM_WIDTH, isHopeless });
+    const spent = found.configurations + effort.configurations;
+    if (found.validity === 'invalid') return invalidAt(completionAt(found.reached ?? 0), spent);
+    if (found.validity === 'valid' || found.reached === undefined) return { ...found, configurations: spent };
+    return { ...found, reached: completionAt(found.reached), configurations: spent };
   });
 }

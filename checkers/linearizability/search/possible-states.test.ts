@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { budget, withMaxPolls } from '../../checker.ts';
 import { check } from '../../custom-model/check-custom.ts';
-import type { CustomModel } from '../../custom-model/complete-model.ts';
+import { type CustomModel, completeModel } from '../../custom-model/complete-model.ts';
 import type { Operation } from '../../history/operation.ts';
 import { illegal, legal } from '../../model.ts';
 import { models } from '../../objects/registry.ts';
@@ -13,6 +13,7 @@ import { Dice, randomModelHistory } from '../testing/random-model-history.fixtur
 import { simulatedObjects } from '../testing/simulated-objects.fixture.ts';
 import { failure, firstSeed } from '../testing/small-histories.fixture.ts';
 import { Effort } from './effort.ts';
+import { generalSearch } from './general-search.ts';
 import { PossibleStates } from './possible-states.ts';
 import { timelineOf } from './timeline.ts';
 
@@ -76,4 +77,26 @@ it('says how far the search got if the budget ends it', async () => {
   expect(result.summary).toMatch(
     /^the search ran out of time; an order exists for the first \d+ of 500 operations, but none was found past operation \d+ \(process \d+ (read|wrote) \d+\)$/,
   );
+});
+
+it('keeps the results of open calls, from which a model may learn their effects', () => {
+  const tokens = completeModel<unknown>({
+    init: () => 0,
+    step(state, { f }, result) {
+      if (result === undefined) return legal(state);
+      if (f === 'roll') return legal(result.value);
+      return result.value === state ? legal(state) : illegal(() => 'it had another token');
+    },
+  });
+  const call = (f: string, value: number, invokedAt: number, completedAt: number): Operation => ({
+    id: invokedAt,
+    process: invokedAt,
+    call: { f },
+    result: { value },
+    invokedAt,
+    completedAt,
+  });
+  const reads = Array.from({ length: 1000 }, (_, i) => call('read', 7, 2 * i + 1, 2 * i + 2));
+  const subhistory = subhistoryOf(tokens, [call('roll', 7, 0, 2001), ...reads]);
+  expect(generalSearch.decide(subhistory, { budget: budget({}), stuckAt: 2 }).validity).toBe('valid');
 });

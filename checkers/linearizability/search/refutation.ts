@@ -11,60 +11,48 @@ import type { Effort } from './effort.ts';
 import { search } from './layered-search.ts';
 import { PossibleStates } from './possible-states.ts';
 import { type Timeline, timelineOf } from './timeline.ts';
-import type { UnreadFields } from './unread-fields.ts';
 
 /** The numbers of last operations that are checked, and the configuration limit for each. */
 const WINDOW_SIZES = [8, 32, 128, 512];
 const CONFIGURATIONS_PER_WINDOW = 100_000;
 
-export class Refutation<State> {
-  readonly #subhistory: Subhistory<State>;
-  readonly #effort: Effort;
-  readonly #budget: Budget;
-  readonly #unread: UnreadFields | undefined;
-  #possibleStates: PossibleStates<State> | undefined;
+/** Returns whether no order gets past the completion at this position. Throws as {@link PossibleStates.refutes} does. */
+export type Refute = (end: number) => boolean;
 
-  constructor(subhistory: Subhistory<State>, effort: Effort, budget: Budget, unread?: UnreadFields) {
-    this.#subhistory = subhistory;
-    this.#effort = effort;
-    this.#budget = budget;
-    this.#unread = unread;
-  }
+/** `timeline` is that of the whole subhistory. Only models that cannot start from any state need it. */
+export function refuterOf<State>(
+  subhistory: Subhistory<State>,
+  timeline: () => Timeline,
+  effort: Effort,
+  budget: Budget,
+): Refute {
+  const { model } = subhistory;
+  if (fromAnyState(model) !== undefined)
+    return (end) => hasInvalidWindow(model, prefix(model, subhistory.operations(), end), budget);
+  let states: PossibleStates<State> | undefined;
+  // Open calls keep their results, because a custom model may learn a call's effect only from its result.
+  return (end) => {
+    const row = subhistory.operations().findIndex(({ completedAt }) => completedAt === end);
+    states ??= new PossibleStates(model, timeline(), effort);
+    return states.refutes(timeline().end[row]!);
+  };
+}
 
-  /** Whether the history as known at this position has no order. Throws as {@link PossibleStates.refutes} does. */
-  refutesPrefix(end: number): boolean {
-    const { model } = this.#subhistory;
-    const known = prefix(model, this.#subhistory.operations(), end);
-    if (fromAnyState(model) !== undefined) return this.#hasInvalidWindow(known);
-    const timeline = timelineOf(subhistoryOf(model, known), this.#unread);
-    return new PossibleStates(model, timeline, this.#effort).refutes(timeline.events.length - 1);
-  }
-
-  /** Whether no order gets past this event of the whole history, at position `end`. Each call continues the work of the last. */
-  refutes(timeline: Timeline, event: number, end: number): boolean {
-    const { model } = this.#subhistory;
-    if (fromAnyState(model) !== undefined) return this.refutesPrefix(end);
-    this.#possibleStates ??= new PossibleStates(model, timeline, this.#effort);
-    return this.#possibleStates.refutes(event);
-  }
-
-  #hasInvalidWindow(known: readonly Operation[]): boolean {
-    const { model } = this.#subhistory;
-    const ends = known
-      .map(({ completedAt }) => completedAt)
-      .filter((position) => position < Infinity)
-      .sort((a, b) => b - a);
-    const limits = {
-      budget: this.#budget,
-      configurations: CONFIGURATIONS_PER_WINDOW,
-      width: Infinity,
-      isUnlimited: true,
-    };
-    return WINDOW_SIZES.some((size) => {
-      const window = suffix(model, known, ends[size] ?? 0);
-      const isInvalid = (from: Model<unknown>): boolean =>
-        search(from, timelineOf(subhistoryOf(from, window)), limits).validity === 'invalid';
-      return fromEachState(model, window)?.every(isInvalid) === true;
-    });
-  }
+function hasInvalidWindow<State>(model: Model<State>, known: readonly Operation[], budget: Budget): boolean {
+  const ends = known
+    .map(({ completedAt }) => completedAt)
+    .filter((position) => position < Infinity)
+    .sort((a, b) => b - a);
+  const limits = {
+    budget,
+    configurations: CONFIGURATIONS_PER_WINDOW,
+    width: Infinity,
+    isUnlimited: true,
+  };
+  return WINDOW_SIZES.some((size) => {
+    const window = suffix(model, known, ends[size] ?? 0);
+    const isInvalid = (from: Model<unknown>): boolean =>
+      search(from, timelineOf(subhistoryOf(from, window)), limits).validity === 'invalid';
+    return fromEachState(model, window)?.every(isInvalid) === true;
+  });
 }
