@@ -8,6 +8,7 @@ import { maxOf, minOf } from '../extremes.ts';
 import { isFinalTimeout } from '../faults/final-timeout.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
+import { nemesisEvents } from '../history/operation-kinds.ts';
 import type { Json } from '../json.ts';
 import { valueText } from '../linearizability/explain/describe-operation.ts';
 import { actor, confirmed } from '../linearizability/explain/explanation.ts';
@@ -122,10 +123,7 @@ function changedAt({ call, completedAt }: Operation): number {
 }
 
 function lastNemesisEvent(history: History): number {
-  for (let index = history.length - 1; index >= 0; index--) {
-    if (history.isNemesis(index) && !isFinalTimeout(history, index)) return index;
-  }
-  return -1;
+  return nemesisEvents(history).findLast((index) => !isFinalTimeout(history, index)) ?? -1;
 }
 
 function analyseSet(object: ObjectOperations, found: Anomalies): string | undefined {

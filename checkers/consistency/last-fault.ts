@@ -2,14 +2,15 @@
 // heals.
 
 import type { History } from '../history/history.ts';
+import { nemesisEvents } from '../history/operation-kinds.ts';
 
 const faultStartPattern = /^(?:start-|kill|pause|partition|cut|isolate|slow|flaky|bump|strobe|split)/;
 
 export function isFaultActiveAtEnd(history: History): boolean {
   let last: string | undefined;
   let hasKills = false;
-  for (let index = 0; index < history.length; index++) {
-    if (!history.isNemesis(index) || history.f(index) === 'phase') continue;
+  for (const index of nemesisEvents(history)) {
+    if (history.f(index) === 'phase') continue;
     last = history.f(index);
     hasKills ||= last === 'kill';
   }

@@ -77,9 +77,14 @@ export function invocationsOn(history: History, key: string | undefined): Int32A
 }
 
 /** Increasing indexes of the events that belong to no client. */
-export function nemesisEvents(history: History): number[] {
-  return indexesOf(history.raw.columns.process, NEMESIS);
+export function nemesisEvents(history: History): readonly number[] {
+  return knownNemesisEvents.getOrInsertComputed(history, () =>
+    indexesOf(history.raw.columns.process, NEMESIS),
+  );
 }
+
+/** Some checks ask once for each key, and a history never changes. */
+const knownNemesisEvents = new WeakMap<History, readonly number[]>();
 
 /** The native search is many times as fast as a loop that has not been optimized yet. */
 function indexesOf(column: Int32Array, number: number): number[] {

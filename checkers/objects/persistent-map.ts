@@ -24,6 +24,7 @@ const FAN_OUT = 16;
 const noChildren: readonly undefined[] = Array.from({ length: FAN_OUT });
 
 export class PersistentMap<V extends Value> {
+  /** @internal */
   readonly size: number;
   readonly #origin: Origin;
   readonly #root: Node<V> | undefined;
@@ -38,17 +39,24 @@ export class PersistentMap<V extends Value> {
     this.size = size;
   }
 
-  /** Identifies the map among those with the same origin. */
+  /**
+   * Identifies the map among those with the same origin.
+   * @internal
+   */
   get number(): number {
     return numberOf(this.#root, this.#origin.numbers);
   }
 
+  /** @internal */
   get(name: Name): V | undefined {
     const index = this.#origin.indexes.get(name);
     return index === undefined ? undefined : nodeAt(this.#root, index)?.value;
   }
 
-  /** Undefined removes the name. Returns the same map if nothing changes. */
+  /**
+   * Undefined removes the name. Returns the same map if nothing changes.
+   * @internal
+   */
   with(name: Name, value: V | undefined): PersistentMap<V> {
     const before = this.get(name);
     if (before === value) return this;
@@ -59,7 +67,10 @@ export class PersistentMap<V extends Value> {
     return new PersistentMap(this.#origin, withNode(this.#root, index, node), size);
   }
 
-  /** In no particular order. */
+  /**
+   * In no particular order.
+   * @internal
+   */
   entries(): [name: Name, value: V][] {
     const entries: [Name, V][] = [];
     const visit = (node: Node<V> | undefined, index: number): void => {
@@ -71,7 +82,10 @@ export class PersistentMap<V extends Value> {
     return entries;
   }
 
-  /** Sorted by the text of the name. */
+  /**
+   * Sorted by the text of the name.
+   * @internal
+   */
   sortedEntries(): [name: string, value: V][] {
     return this.entries()
       .map(([name, value]): [string, V] => [String(name), value])

@@ -63,22 +63,25 @@ export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, 
     model.type?.contradiction?.(known, culprit) ?? directContradiction(model, known, culprit);
   if (contradiction !== undefined) return { ...contradiction, culprit };
 
-  const minimized: Shrunk = canBecomeShort(model, known, share)
-    ? minimize(model, known, { operations, culprit }, share.half())
-    : { operations: known, culprit, start: 'initial', shape: 'other' };
+  const whole: Shrunk = { operations: known, culprit, start: 'initial', shape: 'other' };
+  if (known.length > MAX_LISTED_OPERATIONS && share.isUsedUp) return { ...whole, refusals: [] };
+  const fixed = fixedOperations(model, known);
+  // Every search would have to try their combinations.
+  if (fixed.filter(({ result }) => result === undefined).length > MAX_LISTED_OPERATIONS)
+    return { ...whole, refusals: [] };
+  const canBecomeShort = fixed.length <= MAX_LISTED_OPERATIONS || fromAnyState(model) !== undefined;
+  const minimized = canBecomeShort ? minimize(model, known, { operations, culprit }, share.half()) : whole;
   if (minimized.operations.length <= MAX_READABLE_OPERATIONS) return minimized;
   const refusals = refusalsOf(model, known, culprit, share);
   if (refusals === undefined && minimized.operations.length <= MAX_LISTED_OPERATIONS) return minimized;
   return { ...minimized, refusals: refusals ?? [] };
 }
 
-/** Whether there is a chance to get down to as few operations as are shown. */
-function canBecomeShort<State>(model: Model<State>, operations: readonly Operation[], share: Share): boolean {
-  if (operations.length <= MAX_LISTED_OPERATIONS) return true;
-  if (share.isUsedUp) return false;
-  if (fromAnyState(model) !== undefined) return true;
+/** Those that cannot be removed. In a register, any may become removable once others are gone. */
+function fixedOperations<State>(model: Model<State>, operations: readonly Operation[]): readonly Operation[] {
+  if (model.move !== undefined) return [];
   const removableIds = new Set(removable(model, operations).flatMap((ids) => [...ids]));
-  return operations.length - removableIds.size <= MAX_LISTED_OPERATIONS;
+  return operations.filter(({ id }) => !removableIds.has(id));
 }
 
 /** Whether the operations certainly have no order from `start`. */
