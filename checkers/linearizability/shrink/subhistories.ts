@@ -47,7 +47,8 @@ export function between<State>(
   return kept;
 }
 
-export function withoutResult({ result: _, ...invoked }: Operation): Operation {
+export function withoutResult(operation: Operation): Operation {
+  const { result: _, ...invoked } = operation;
   return { ...invoked, completedAt: Infinity };
 }
 
