@@ -34,7 +34,7 @@ export interface ObjectType {
   /** Explains a counterexample in terms of this object; undefined if it matches no known violation pattern. */
   readonly explain?: <State>(input: ExplanationInput<State>) => Explanation | undefined;
   /**
-   * The kinds that `explain` can give to a violation that involves a read. Absent: any.
+   * The kinds that `explain` can give to a violation that involves a read. Without it, every kind is possible.
    * @internal
    */
   readonly readShapes?: readonly ViolationShape[];

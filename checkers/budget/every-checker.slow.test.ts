@@ -204,7 +204,7 @@ describe.each(['stack', 'queue'] as const)('a %s with a long backlog', (model) =
       const history = simulatedBacklog(5, { ...shape, model, operations: 12_000 });
       const { result, polls } = await checkWithin(spec, history, Infinity);
       expect(result.validity).toBe('valid');
-      expect(polls).toBeGreaterThan(5);
+      expect(polls).toBeGreaterThan(10);
       const allowed = Math.floor(polls / 2);
       const stopped = await checkWithin(spec, history, allowed);
       expect(stopped.result).toMatchObject({ validity: 'unknown', lacks: [{ of: 'time' }] });

@@ -6,7 +6,7 @@ export interface BeamSearch<Order> {
   /** The number of layers after the start. */
   readonly depth: number;
   readonly levelCount: number;
-  /** The orders that follow those of the layer at this depth, the best first. */
+  /** Extends the orders at this depth by one layer, and returns the best first. */
   readonly nextLayer: (orders: readonly Order[], depth: number, level: number) => Order[];
 }
 

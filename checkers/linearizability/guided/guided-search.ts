@@ -122,6 +122,7 @@ class GuidedSearch {
     let credit = MIN_CREDIT;
     let tried = NOTHING_TRIED;
     while (next[this.#head] !== this.#head) {
+      this.#effort.spend(1);
       this.#choose(tried);
       if (this.#choice === NONE) {
         if (this.#depth === 0 || --credit < 0) return undefined;

@@ -29,7 +29,7 @@ export class ModelGuide<State> implements Guide {
   readonly completed: Int32Array;
   readonly #model: Model<State>;
   readonly #operations: readonly Operation[];
-  /** By row, those of its function. */
+  /** By row, the counts for the row's function. */
   readonly #effects: readonly Effects[];
   /** By row, the result of {@link #lastSighting}; 0 until it is needed. */
   readonly #sightings: Int32Array;

@@ -19,7 +19,7 @@ const CONFIGURATIONS_PER_WINDOW = 100_000;
 /** Returns whether no order gets past the completion at this position. Throws as {@link PossibleStates.refutes} does. */
 export type Refute = (end: number) => boolean;
 
-/** `timeline` is that of the whole subhistory. Only models that cannot start from any state need it. */
+/** `timeline` covers the whole subhistory. Only models that cannot start from any state need it. */
 export function refuterOf<State>(
   subhistory: Subhistory<State>,
   timeline: () => Timeline,

@@ -16,7 +16,7 @@ function contradict(read: Operation, known: readonly Operation[], put: Put): Con
   const seen = keysRead(read);
   const puts = known.filter(({ call }) => call.f === put);
   const isSeen = ({ call }: Operation): boolean => seen.has(registerKey(call.value));
-  // It repeats a value, or has one that nobody put in.
+  // The read repeats a value, or has one that no call put in.
   if (puts.filter(isSeen).length < valuesRead(read).length)
     return { shape: 'other', operations: [read], start: 'initial' };
   const conflicts = (other: Operation): boolean => {

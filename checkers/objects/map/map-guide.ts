@@ -1,5 +1,5 @@
 // Guides the search through a map. No call may replace a value that another one still needs, unless a third writes it again. So a
-// call whose values nobody needs can be placed as soon as it is allowed.
+// call whose values no call needs can be placed as soon as it is allowed.
 
 import type { Json } from '../../json.ts';
 import {
