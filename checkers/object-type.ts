@@ -31,6 +31,11 @@ export interface ObjectType {
    * @internal
    */
   readonly simplify?: (operations: readonly Operation[], poll: () => void) => Subhistory<unknown>;
+  /**
+   * Simpler histories, each of which is linearizable if these operations are.
+   * @internal
+   */
+  readonly projections?: (operations: readonly Operation[]) => readonly Subhistory<unknown>[];
   /** Explains a counterexample in terms of this object; undefined if it matches no known violation pattern. */
   readonly explain?: <State>(input: ExplanationInput<State>) => Explanation | undefined;
   /**

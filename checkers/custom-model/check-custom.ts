@@ -6,8 +6,7 @@ import { phases } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
 import { operationKinds } from '../history/operation-kinds.ts';
 import { bare } from '../json-errors.ts';
-import { type CheckOptions, check as checkComplete } from '../linearizability/check.ts';
-import { linearizable as linearizableComplete } from '../linearizability/linearizable.ts';
+import type { CheckOptions } from '../linearizability/check.ts';
 import { type CustomModel, completeModel } from './complete-model.ts';
 import { ModelError } from './model-error.ts';
 
@@ -21,6 +20,8 @@ export async function check<State>(
   budget: Budget,
   options: CheckOptions = {},
 ): Promise<CheckResult> {
+  // Loaded lazily, because a file with a model imports this module and checks nothing.
+  const { check: checkComplete } = await import('../linearizability/check.ts');
   const result = await checkComplete(history, completeModel(model), budget, options);
   return withMissingData('linearizable', result, history);
 }
@@ -35,6 +36,7 @@ export function linearizable<State>(options: { readonly model: CustomModel<State
     name: 'linearizable',
     hasCustomModel,
     async check(history, budget, recording) {
+      const { linearizable: linearizableComplete } = await import('../linearizability/linearizable.ts');
       const checker = linearizableComplete({ known: recording?.known, ...options, model });
       const result = withMissingData(checker.name, await checker.check(history, budget), history);
       if (hasCustomModel && result.validity === 'valid') return unlessUnanswered(result, history);

@@ -27,8 +27,28 @@ const alternatives: Algorithm = {
   },
 };
 
+/** Refutes a history by one of its projections; see `ObjectType.projections`. */
+const eachProjection: Algorithm = {
+  name: 'each-key',
+  applies: () => true,
+  decide(subhistory, limits) {
+    let configurations = 0;
+    for (const projection of subhistory.model.type?.projections?.(subhistory.operations()) ?? []) {
+      const { decision, ...checked } = decideKey(projection, limits);
+      configurations += checked.configurations;
+      // Another projection may have an earlier violation.
+      if (decision.validity === 'invalid')
+        return { validity: 'invalid', near: decision.near ?? decision.reached ?? 0, configurations };
+      if (decision.validity === 'unknown' && decision.cause !== 'limit')
+        return { ...decision, reached: undefined, configurations };
+    }
+    return { validity: 'unknown', cause: 'limit', bytes: 0, configurations };
+  },
+};
+
 export function algorithmsFor({ type }: Pick<Model<unknown>, 'type'>): readonly Algorithm[] {
-  return [alternatives, uniqueWrites, ...(type?.monitors ?? []), guidedSearch, generalSearch];
+  const ofType = [...(type?.monitors ?? []), ...(type?.projections === undefined ? [] : [eachProjection])];
+  return [alternatives, uniqueWrites, ...ofType, guidedSearch, generalSearch];
 }
 
 /**

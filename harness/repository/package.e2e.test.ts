@@ -151,7 +151,7 @@ describe('the packed package', () => {
     const bytes = await Promise.all(modules.map(async (url) => (await stat(new URL(url))).size));
     const sum = bytes.reduce((total, size) => total + size, 0);
     expect(sum).toBeGreaterThan(50_000);
-    expect(sum).toBeLessThan(400_000);
+    expect(sum).toBeLessThan(300_000);
     expect(stdout).not.toMatch(/node_modules\/(?!faultline\/)/);
   });
 

@@ -1,37 +1,18 @@
-// Refutes a map's history if one of its keys alone is no linearizable register. Most violations of a map are of this kind, and a
-// register is much faster to check.
+// Each key of a linearizable map is a linearizable register. Most violations of a map show in one key, which is much faster to check.
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import type { Algorithm } from '../../linearizability/algorithm.ts';
-import { decideKey } from '../../linearizability/portfolio.ts';
-import { subhistoryOf } from '../../linearizability/subhistory.ts';
+import { type Subhistory, subhistoryOf } from '../../linearizability/subhistory.ts';
 import { pushTo } from '../../push-to.ts';
 import { casRegister } from '../register/cas-register-model.ts';
 import { effectsOf } from './map-calls.ts';
 import { membersOf } from './map-members.ts';
 
-export function eachMapKey(initial: Json): Algorithm {
+export function keysAsRegisters(operations: readonly Operation[], initial: Json): Subhistory<unknown>[] {
   const initialValues = new Map(membersOf(initial));
-  return {
-    name: 'each-key',
-    applies: () => true,
-    decide(subhistory, limits) {
-      let configurations = 0;
-      for (const [key, operations] of registersOf(subhistory.operations())) {
-        const register = casRegister(initialValues.get(key) ?? null);
-        const checked = decideKey(subhistoryOf(register, operations), limits);
-        configurations += checked.configurations;
-        const { decision } = checked;
-        // Another key may have an earlier violation.
-        if (decision.validity === 'invalid')
-          return { validity: 'invalid', near: decision.near ?? decision.reached ?? 0, configurations };
-        if (decision.validity === 'unknown' && decision.cause !== 'limit')
-          return { ...decision, reached: undefined, configurations };
-      }
-      return { validity: 'unknown', cause: 'limit', bytes: 0, configurations };
-    },
-  };
+  return Array.from(registersOf(operations), ([key, calls]) =>
+    subhistoryOf<unknown>(casRegister(initialValues.get(key) ?? null), calls),
+  );
 }
 
 function registersOf(operations: readonly Operation[]): Map<string, Operation[]> {

@@ -8,7 +8,7 @@ import { type ObjectType, withType } from '../../object-type.ts';
 import { PersistentMap } from '../persistent-map.ts';
 import { registerKey } from '../register/register-model.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
-import { eachMapKey } from './each-key.ts';
+import { keysAsRegisters } from './each-key.ts';
 import { accessOf } from './map-calls.ts';
 import { MapGuide } from './map-guide.ts';
 import { type Members, membersOf } from './map-members.ts';
@@ -55,7 +55,8 @@ export function map(initial: Json = {}): Model<MapState> {
 export function mapType(initial: Json = {}): ObjectType {
   return {
     initial,
-    monitors: [guidedBy((subhistory) => new MapGuide(subhistory, initial)), eachMapKey(initial)],
+    monitors: [guidedBy((subhistory) => new MapGuide(subhistory, initial))],
+    projections: (operations) => keysAsRegisters(operations, initial),
   };
 }
 

@@ -30,7 +30,7 @@ async function loadedBundles(directory: string): Promise<string[]> {
 
 it.each([
   ['--help', 300, exitCodes.valid],
-  ['check valid.jsonl', 1_600, exitCodes.valid],
+  ['check valid.jsonl', 1_500, exitCodes.valid],
   ['check invalid.jsonl', 1_700, exitCodes.violation],
 ])('faultline %s loads at most %i kB of code', async (command, maxKilobytes, exitCode) => {
   await using place = await workplace();

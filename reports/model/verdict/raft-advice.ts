@@ -1,13 +1,12 @@
 // The advice for Raft messages that were not understood. It is shown apart from the verdict, whose sentences are wrapped and shortened.
 
-import { mappingHint } from '../../../checkers/raft/reading/mapping-hint.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { singleLine } from '../../text/safe-text.ts';
 
 /** Empty unless an adapter declares Raft, and some decoded message was not understood. The lines are safe to print. */
 export function raftAdviceLines({ plan, raftEvidence }: TestRun): readonly string[] {
-  if (!plan.declaresRaft || plan.isKnownRaft) return [];
-  const { shapes, cases } = mappingHint(raftEvidence?.findings.unreadExamples ?? []);
+  if (!plan.declaresRaft || plan.isKnownRaft || raftEvidence === undefined) return [];
+  const { shapes, cases } = raftEvidence.hint;
   if (cases.length === 0) return [];
   return [
     'Messages that were not understood:',
