@@ -6,6 +6,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../checkers/history/history.ts';
 import { cluster } from '../../checkers/raft/cluster.fixture.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { raftEvidenceOf } from '../../harness/run-directory/raft/raft-evidence.ts';
 import { junitReport } from '../files/junit.ts';
 import { hostileRun } from '../testdata/hostile-run.ts';
 import { describeInBrowser } from '../testdata/opened-page.ts';
@@ -18,7 +19,7 @@ function watchedRun(): TestRun {
   const at = run.result.counterexamples?.[0]?.from ?? 0;
   return {
     ...run,
-    raftEvidence: { findings: cluster().findings(), recording: undefined },
+    ...raftEvidenceOf(cluster().findings(), undefined),
     watched: {
       leaders: [
         { time: 0, wallMs: 1_000, node: 'n3', term: 4 },

@@ -17,7 +17,7 @@ import { isBefore } from './explanation.ts';
 import { missedWrites, proofOfMiss } from './oldest-read.ts';
 import { fateOf } from './write-fate.ts';
 
-/** A node that is cut off returns one old value thousands of times. This many of the first and of the last reads are tried. */
+/** A node that is cut off returns one old value thousands of times. This many of each node's first and last reads are tried. */
 const READS_PER_END = 8;
 
 /** Undefined if there is none that is not of a `known` kind, or if the budget runs out. */
@@ -39,9 +39,7 @@ export function firstLastingLoss<State>(
         { shape: 'lost-write', operations: [newer, read], culprit: read.id },
         last.invokedAt + 1,
       );
-    const tried = reads
-      .filter((_, i) => i < READS_PER_END || i >= reads.length - READS_PER_END)
-      .filter(lasts);
+    const tried = sampleOf(reads).filter(lasts);
     const nearby = tried.length === 0 ? [] : overlapping(newer.invokedAt, last.completedAt);
     for (const read of tried) {
       const shrunk = proofOfMiss(lastMissedWrite(model, nearby, newer, read), read);
@@ -54,6 +52,15 @@ export function firstLastingLoss<State>(
     }
   }
   return undefined;
+}
+
+/** A loss shows when another node or a cas finds the old value, which may be amid the reads of a node that lags. */
+function sampleOf(reads: readonly Operation[]): Operation[] {
+  const bySource = Map.groupBy(reads, ({ node, call }) => `${node} ${call.f}`);
+  const ends = new Set(
+    [...bySource.values()].flatMap((own) => [...own.slice(0, READS_PER_END), ...own.slice(-READS_PER_END)]),
+  );
+  return reads.filter((read) => ends.has(read));
 }
 
 /** The reads of each old value, with the first write that they missed. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { checkRaft, type RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { cluster, network } from '../../../checkers/raft/cluster.fixture.ts';
+import { raftEvidenceOf } from '../../../harness/run-directory/raft/raft-evidence.ts';
 import { validRun } from '../../testdata/synthetic-run.ts';
 import { tableRows } from '../../testdata/table-rows.ts';
 import { RunView } from '../run-view.ts';
@@ -9,7 +10,7 @@ import { raftOverview } from './raft-overview.ts';
 
 const run = validRun({ operations: 20 });
 const render = (findings: RaftFindings, plan = run.plan): string =>
-  raftOverview(new RunView({ ...run, plan, raftEvidence: { findings, recording: undefined } }))?.markup ?? '';
+  raftOverview(new RunView({ ...run, plan, ...raftEvidenceOf(findings, undefined) }))?.markup ?? '';
 
 it('is left out of a run without Raft messages', () => {
   expect(raftOverview(new RunView(run))).toBeUndefined();

@@ -6,6 +6,7 @@ import {
   post,
   readTraffic,
 } from '../../../harness/controller/observers/raft/traffic.fixture.ts';
+import { raftEvidenceOf } from '../../../harness/run-directory/raft/raft-evidence.ts';
 import type { JudgedRun } from '../../../harness/verdict/excuses/excuse.ts';
 import { judgeRaft } from '../../../harness/verdict/raft/judge-raft.ts';
 import { validRun } from '../../testdata/synthetic-run.ts';
@@ -18,7 +19,7 @@ function verdictOn(traffic: readonly Connection[]): { validity: string | undefin
   const { findings } = readTraffic(traffic);
   return {
     validity: judgeRaft(findings, { plan } as JudgedRun).judgement?.result.validity,
-    advice: verdictText({ ...run, plan, raftEvidence: { findings, recording: undefined } }),
+    advice: verdictText({ ...run, plan, ...raftEvidenceOf(findings, undefined) }),
   };
 }
 
