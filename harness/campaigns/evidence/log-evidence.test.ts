@@ -3,6 +3,7 @@ import { History } from '../../../checkers/history/history.ts';
 import { cluster } from '../../../checkers/raft/cluster.fixture.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
 import { noEvidence } from '../../run-directory/explanation.ts';
+import { raftEvidenceOf } from '../../run-directory/raft/raft-evidence.ts';
 import { withLogEvidence, withoutRepeats } from './log-evidence.ts';
 
 it('shows a rare line from before a retry loop', () => {
@@ -20,11 +21,8 @@ it('shows the messages of the Raft breach that is followed, in place of logs', a
   nodes.restart('n2');
   nodes.ask('n3', 'n2', 3, [1, 1]);
   expect(nodes.rules().indexOf('two-votes')).toBeGreaterThan(0);
-  const raftEvidence = {
-    findings: nodes.findings(),
-    recording: { source: 'network', events: nodes.events },
-  } as const;
-  const run = { ...runOf(History.of([]), {}), raftEvidence };
+  const evidence = raftEvidenceOf(nodes.findings(), { source: 'network', events: nodes.events });
+  const run = { ...runOf(History.of([]), {}), ...evidence };
   const violation = { sentence: 'n2 voted twice', signature: 'invariant: two-votes' };
   const { logs = [] } = await withLogEvidence(noEvidence, run, violation, 'run');
   expect(logs.map(({ title }) => title)).toEqual(['Raft messages that led to two-votes']);
