@@ -13,7 +13,7 @@ import { callsBetween, type Ended } from '../laps/ended-calls.ts';
 import { lostSignature } from '../laps/lost-services.ts';
 import { controlSampleOf, countedCallsOf } from '../laps/read-laps.ts';
 import { crashesOf } from './crashes.ts';
-import { failuresAtEnd } from './recovery.ts';
+import { failuresAtEnd } from './end-failures.ts';
 
 export function controlOf(run: JudgedRun): Control {
   const { plan, exits, timeline } = run;

@@ -5,7 +5,8 @@ import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
 import { levelOf } from '../excuses/excuses.ts';
 import { uncheckedFollowers } from '../notes/unchecked-followers.ts';
-import { judgeRecovery, nodeFailure, slowFailure } from './recovery.ts';
+import { nodeFailure, slowFailure } from './end-failures.ts';
+import { judgeRecovery } from './recovery.ts';
 
 const nemesis = (f: string, status: string, evidence = {}) => [
   { process: 'nemesis', f, time: 0, type: 'invoke' } as const,

@@ -2,34 +2,19 @@
 
 import { type CheckResult, type DeadlineExcuse, distinctViolations } from '../../../checkers/checker.ts';
 import { type Goal, met } from '../../../checkers/checklist.ts';
-import {
-  type LostService,
-  liveness,
-  recoveryGoal,
-  type StallEvidence,
-} from '../../../checkers/faults/liveness.ts';
-import type { Op } from '../../../checkers/history/operation.ts';
+import { liveness, recoveryGoal } from '../../../checkers/faults/liveness.ts';
 import { noEvidence } from '../../../checkers/item-evidence.ts';
-import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { plural } from '../../../checkers/plural.ts';
-import type { ActivityScope } from '../../../checkers/raft/activity.ts';
-import { bytesText } from '../../core/bytes-text.ts';
 import { clientNodes } from '../../core/roles.ts';
-import type { LaggingFollower, NodeReturn } from '../../facts/recorded-facts.ts';
-import { refusingNodes } from '../../facts/refusals.ts';
+import type { NodeReturn } from '../../facts/recorded-facts.ts';
 import { withoutFaults } from '../excuses/end-excuses.ts';
-import { type EndFailure, type JudgedRun, type Outage, roleOf, withUsed } from '../excuses/excuse.ts';
+import { type JudgedRun, withUsed } from '../excuses/excuse.ts';
 import { excuseEndFailure, excuseOutage, type Ruling } from '../excuses/excuses.ts';
 import { withPowerDamage } from '../excuses/power-damage.ts';
 import { restartsOf } from '../excuses/restarts.ts';
 import { excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
-import { errorKind, isAnswer, isReply } from '../laps/call-errors.ts';
-import { shortfallOf, stalledWrite } from '../laps/compare-laps.ts';
-import { callsBetween, writesAmong } from '../laps/ended-calls.ts';
-import { isOpen, type Loss, lostSignature } from '../laps/lost-services.ts';
-import type { Slowdown } from '../laps/slowdowns.ts';
-import type { Lap } from '../timeline.ts';
-import { staleReplicasOf } from './stale-replicas.ts';
+import { isOpen } from '../laps/lost-services.ts';
+import { failuresAtEnd } from './end-failures.ts';
+import { type Failure, hang } from './failure.ts';
 
 /** The name of the check of single nodes, and of its kind of violation. */
 export const nodesCheck = 'nodes';
@@ -51,168 +36,6 @@ export interface Recovery {
   readonly behind: readonly string[];
   /** Why work that is late at the end of the run is no violation. */
   readonly deadline?: (Ruling & DeadlineExcuse) | undefined;
-}
-
-/** Without a node, it is the stall of the whole cluster. */
-interface Failure
-  extends EndFailure,
-    Pick<Outage, 'isPrompt' | 'isFollower' | 'unseen' | 'untried' | 'isCutShort'> {
-  readonly node?: string;
-  readonly detail: string;
-  readonly evidence?: StallEvidence;
-  /** The node served nothing in the last lap, but did after it. */
-  readonly hasServedLater?: boolean;
-}
-
-/** A shorter silence may be an ordinary failover. */
-const minStallMs = 5_000;
-const slowSyncAdvice = 'if replicas sync more slowly, raise --final-timeout';
-const hang = { kind: 'hang', signature: '' } as const;
-
-/** What was wrong when the time was up, before any excuse. */
-export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: readonly LostService[] } {
-  const { plan, timeline } = run;
-  const laps = timeline.lastLaps.map((lap) => ({ lap, stall: stalledWrite(lap, plan, timeline) }));
-  const lost = laps.flatMap((each) => (each.stall ? [] : shortfallOf(each.lap, plan, timeline).lost));
-  const slow = timeline.slowLaps.flatMap((lap) =>
-    shortfallOf(lap, plan, timeline).lastingSlowdowns.map(slowFailure),
-  );
-  const { lap, stall: lastWrite } = laps.find(({ stall }) => stall !== undefined) ?? {};
-  const stall = stallFailure(lap && stallEvidence(lap, run), lastWrite?.error, run);
-  const later = callsBetween(timeline.history, plan, laps.at(-1)?.lap.to ?? Infinity, Infinity).filter(
-    isAnswer,
-  );
-  const nodes = lost.map((each) => ({
-    ...nodeFailure(each),
-    hasServedLater:
-      each.partial === undefined && later.some(({ node, f }) => node === each.node && f === each.f),
-  }));
-  const stale = staleFailures(run);
-  const followers = (run.laggingFollowers ?? [])
-    .filter(({ node }) => !stale.some((failure) => failure.node === node))
-    .map((follower) => followerFailure(follower, run));
-  return { all: [...stall, ...nodes, ...stale, ...followers, ...slow], lost };
-}
-
-/** The period in which the healed cluster accepted no write; undefined if it recovered. */
-export function finalStall({ plan, timeline }: JudgedRun): ActivityScope | undefined {
-  const lap = timeline.lastLaps.find((each) => stalledWrite(each, plan, timeline) !== undefined);
-  return (
-    lap && { nodes: plan.nodes, from: timeline.recoveringSince(lap, true), to: timeline.history.time(lap.to) }
-  );
-}
-
-function staleFailures(run: JudgedRun): readonly Failure[] {
-  const replicas = staleReplicasOf(run.timeline.history, run.plan);
-  return replicas.map(({ node, missing, writes }, i) => ({
-    node,
-    kind: 'stale',
-    signature: `${roleOf(node, run)} lacks acknowledged writes`,
-    share: missing / writes,
-    detail: `its last reads still lack ${missing} of ${plural(writes, 'acknowledged write')} at the final timeout${i === replicas.length - 1 ? `; ${slowSyncAdvice}` : ''}`,
-  }));
-}
-
-export function slowFailure(slowdown: Slowdown): Failure {
-  const { node, f, usualMs, ms } = slowdown;
-  return {
-    node,
-    kind: 'slow',
-    slowdown,
-    signature: `"${f}" stayed slow`,
-    detail: `the median latency of "${f}" was ${usualMs} ms before the faults, and still ${ms} ms after the recovery timeout; if that is acceptable, give a test the limit --at-most median=DURATION, or list this in expectedViolations`,
-  };
-}
-
-function remarkOn({ sentBytes = 0, snapshots = 0, refusals = 0 }: LaggingFollower): string {
-  const clauses = [
-    ...(snapshots > 0 ? [`it was sent a snapshot ${plural(snapshots, 'time')}`] : []),
-    ...(refusals > 0 ? [`it refused at least ${plural(refusals, 'append')}`] : []),
-    ...(sentBytes > 0 ? [`${bytesText(sentBytes)} were sent to it in vain`] : []),
-  ];
-  if (clauses.length === 0) return slowSyncAdvice;
-  const remark = `${list(clauses)} in that time`;
-  // Bytes alone may belong to a single transfer that has yet to end.
-  return snapshots + refusals > 0
-    ? remark
-    : `${remark}; if one snapshot is that large, raise --final-timeout`;
-}
-
-function followerFailure(follower: LaggingFollower, run: JudgedRun): Failure {
-  const { node, index, owed, waitedMs, unseen } = follower;
-  const although = `although index ${owed} was committed before the last heal`;
-  return {
-    node,
-    kind: 'stale',
-    isFollower: true,
-    unseen,
-    signature: `${roleOf(node, run)} lacks committed entries`,
-    share: 1,
-    detail:
-      unseen !== undefined
-        ? `it was last seen at index ${index}, ${although}`
-        : `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, ${although}; ${remarkOn(follower)}`,
-  };
-}
-
-function stallEvidence(lap: Lap, { plan, timeline }: JudgedRun): StallEvidence {
-  const since = timeline.recoveringSince(lap, true);
-  const healed = callsBetween(timeline.history, plan, timeline.healIndex, lap.to);
-  const calls = healed.filter(({ time }) => time > since);
-  const writes = writesAmong(calls, plan);
-  const tried = new Set(writes.flatMap((op) => [op.node, ...refusingNodes(op, op)]));
-  const lastCalls = new Map(calls.map((op) => [op.node, isAnswer(op)]));
-  // A node that fails reads too is not the leader.
-  const untried = clientNodes(plan).filter((node) => !tried.has(node) && lastCalls.get(node) !== false);
-  const { timeoutMs, lastLines } = lap as Lap & StallEvidence;
-  const relapse = since > timeline.recoveringSince(lap, false) && { isRelapse: true as const };
-  return {
-    timeoutMs,
-    attempts: writes.length,
-    lastLines,
-    ...(untried.length > 0 && { untried }),
-    ...relapse,
-  };
-}
-
-function stallFailure(evidence: StallEvidence | undefined, error: Op['error'], run: JudgedRun): Failure[] {
-  if (evidence === undefined) {
-    // A stuck store often uses up a trial's CPU limit, with its own retries or its clients', before the recovery timeout.
-    const quietMs = run.isPartial ? run.timeline.stalledAtEndMs : 0;
-    const detail = `stalled: it accepted no write for ${Math.floor(quietMs / 1000)} s after all faults were healed`;
-    return quietMs >= minStallMs ? [{ ...hang, isCutShort: true, detail }] : [];
-  }
-  const { timeoutMs, attempts, isRelapse, untried } = evidence;
-  const since = isRelapse ? 'the last successful one, with all faults healed' : 'all faults were healed';
-  const detail = `did not recover: ${plural(attempts, 'write')} attempted in the ${timeoutMs / 1000} s after ${since}, and none succeeded`;
-  return [{ ...outageFailure(error), untried, evidence, detail }];
-}
-
-/** Only a system that still replies may be at a limit, such as a quota. */
-function outageFailure(error: Op['error']): EndFailure {
-  if (error === undefined || !isReply({ error })) return hang;
-  return { kind: 'outage', signature: `all calls fail: ${errorKind({ error })}` };
-}
-
-export function nodeFailure(lost: Loss): Failure {
-  const { node, f, error, partial, isLate, refusal, rises } = lost;
-  const calls = partial === undefined ? 'these calls' : `${partial.failures} of ${partial.calls} such calls`;
-  const how = error === undefined ? 'time out' : `fail: ${error}`;
-  const detail = `its clients got answers to "${f}" before the faults, but ${isLate ? 'after the quiet time' : 'in the closing lap'} ${calls} ${how}`;
-  if ((partial ?? isLate ?? refusal) === undefined)
-    return { ...outageFailure(error === undefined ? undefined : { code: error }), node, detail };
-  const isPrompt = partial !== undefined && partial.hasTimedOut === undefined;
-  const share = partial && partial.failures / partial.calls;
-  return {
-    kind: 'errors',
-    signature: lostSignature(lost),
-    share,
-    node,
-    detail,
-    isPrompt,
-    isLate,
-    ...(rises && { rises }),
-  };
 }
 
 export function judgeRecovery(run: JudgedRun, all: readonly Failure[] = failuresAtEnd(run).all): Recovery {

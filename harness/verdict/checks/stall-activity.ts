@@ -8,8 +8,8 @@ import type { RaftRecording } from '../../../checkers/raft/events.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import type { Judgement } from '../judgement.ts';
 import { majorityCheck } from '../signatures.ts';
+import { finalStall } from './end-failures.ts';
 import { judgeMajority } from './judge-majority.ts';
-import { finalStall } from './recovery.ts';
 
 export function withStalls(findings: RaftFindings, recording: RaftRecording, run: JudgedRun): RaftFindings {
   if (findings.messages === 0) return findings;

@@ -19,7 +19,7 @@ import { excuseOpenCall } from '../excuses/excuses.ts';
 import { minHealthyActions } from '../excuses/open-call-excuses.ts';
 import { excusedEvent, type Judgement, withOpenItems } from '../judgement.ts';
 import { errorKind, errorOf } from '../laps/call-errors.ts';
-import { failuresAtEnd } from './recovery.ts';
+import { failuresAtEnd } from './end-failures.ts';
 
 const maxMessageLength = 200;
 const outageCodes = ['store-error', 'timeout', 'no-client'];

@@ -1,0 +1,17 @@
+// Something that is still wrong at the end of a run, before any excuse.
+
+import type { StallEvidence } from '../../../checkers/faults/liveness.ts';
+import type { EndFailure, Outage } from '../excuses/excuse.ts';
+
+/** Without a node, it is the stall of the whole cluster. */
+export interface Failure
+  extends EndFailure,
+    Pick<Outage, 'isPrompt' | 'isFollower' | 'unseen' | 'untried' | 'isCutShort'> {
+  readonly node?: string;
+  readonly detail: string;
+  readonly evidence?: StallEvidence;
+  /** The node served nothing in the last lap, but did after it. */
+  readonly hasServedLater?: boolean;
+}
+
+export const hang = { kind: 'hang', signature: '' } as const;
