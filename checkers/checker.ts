@@ -13,6 +13,7 @@ import type { Ignored } from './ignored.ts';
 import type { ItemEvidence } from './item-evidence.ts';
 import type { Json } from './json.ts';
 import { durationText } from './time-text.ts';
+import type { UncheckedItem } from './unchecked-item.ts';
 
 /** In order of severity. A result is as severe as its worst part. */
 export type Validity = 'valid' | 'unknown' | 'invalid';
@@ -78,6 +79,8 @@ export interface CheckResult {
   readonly claim?: string;
   /** What a valid result must mention, such as something that could not be checked. It is listed under Excused. */
   readonly caveat?: string;
+  /** The number of acknowledged writes that no later read checked, if the result is valid. */
+  readonly uncheckedWrites?: number;
   /**
    * The acknowledged writes that only a read which failed could have shown.
    * @internal
@@ -102,8 +105,12 @@ export interface CheckResult {
   readonly lacks?: readonly UnknownReason[];
   /** The goals that this check reports on separately. They join the run's checklist. */
   readonly checklist?: Checklist;
-  /** In the result of a whole run: what went wrong without being a violation. */
+  /** What went wrong without being a violation. */
   readonly excused?: readonly ExcusedEvent[];
+  /** What was not checked, although the result may be valid. */
+  readonly omissions?: readonly UncheckedItem[];
+  /** In the result of a whole run: what the reader of any of its violations should know, as clauses. */
+  readonly context?: readonly string[];
   readonly parts?: Readonly<Record<string, CheckResult>>;
   /** The violations, worst first. */
   readonly counterexamples?: readonly Counterexample[];

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import {
-  addUp,
   conclusionOf,
   fillIn,
   itemFor,
@@ -11,6 +10,7 @@ import {
   withViolationsAccepted,
 } from './checklist.ts';
 import { oneRun } from './item-evidence.ts';
+import { addUp } from './items.ts';
 
 const kill = { kind: 'fault', name: 'kill' } as const;
 const crashes = { kind: 'check', name: 'crashes' } as const;

@@ -1,6 +1,6 @@
 // What a run, a campaign or a gate must show, and the one rule that turns such a list into a verdict. Pure.
 
-import { type ItemEvidence, noEvidence, sumOfEvidence } from './item-evidence.ts';
+import { type ItemEvidence, noEvidence } from './item-evidence.ts';
 
 export const goalKinds = [
   /** A checker accepts what was recorded. */
@@ -21,6 +21,8 @@ export const goalKinds = [
   'situation',
   /** A rule of Raft has a case to decide. Only those that had one are listed. */
   'rule',
+  /** The adapter reads a setting that the user gave. Only those that were read are listed. */
+  'setting',
   /** The system serves clients after the last heal. */
   'recovery',
   /** A node is back after the last heal. */
@@ -36,27 +38,40 @@ export interface Goal {
   readonly name: string;
 }
 
-export const itemStatuses = ['met', 'violated', 'not-shown'] as const;
-
 /** `stall`: the store did not start or stopped serving. It may be at fault, but the circumstances prove no bug. */
 export const obstacles = ['harness-failure', 'interrupted', 'stall'] as const;
 
-export interface ChecklistItem extends Goal {
-  readonly status: (typeof itemStatuses)[number];
+export type Obstacle = (typeof obstacles)[number];
+
+interface DescribedGoal extends Goal {
   /** What was seen, as a clause that can stand alone. */
   readonly detail: string;
-  /** What went wrong, unless the run only missed the goal. It outweighs what other runs have met. */
-  readonly obstacle?: (typeof obstacles)[number];
-  /** What a met item rests on. With a count of zero it fails nothing, but reports call it not checked. */
-  readonly evidence?: ItemEvidence;
 }
 
+export interface MetItem extends DescribedGoal {
+  readonly status: 'met';
+  /** What it rests on. With a count of zero it fails nothing, but reports call it not checked. */
+  readonly evidence?: ItemEvidence;
+  readonly obstacle?: never;
+}
+
+export interface ViolatedItem extends DescribedGoal {
+  readonly status: 'violated';
+  readonly evidence?: never;
+  readonly obstacle?: never;
+}
+
+export interface OpenItem extends DescribedGoal {
+  readonly status: 'not-shown';
+  /** What went wrong, unless the run only missed the goal. It outweighs what other runs have met. */
+  readonly obstacle?: Obstacle;
+  readonly evidence?: never;
+}
+
+export type ChecklistItem = MetItem | ViolatedItem | OpenItem;
+
 /** What a check must report. Only stored items, and those of a user's checker, can be met without a count. */
-export type CountedItem = ChecklistItem &
-  (
-    | { readonly status: 'met'; readonly evidence: ItemEvidence }
-    | { readonly status: 'violated' | 'not-shown' }
-  );
+export type CountedItem = (MetItem & { readonly evidence: ItemEvidence }) | ViolatedItem | OpenItem;
 
 export type Checklist = readonly ChecklistItem[];
 
@@ -68,19 +83,14 @@ export function met({ kind, name }: Goal, detail: string, evidence: ItemEvidence
 
 /** `fallback` is for a met item that has no count of its own. */
 export function counted(item: ChecklistItem, fallback: ItemEvidence): CountedItem {
-  const { status, evidence = fallback } = item;
-  return status === 'met' ? { ...item, status, evidence } : { ...item, status };
+  return item.status === 'met' ? { ...item, evidence: item.evidence ?? fallback } : item;
 }
 
 export function violated({ kind, name }: Goal, detail: string): CountedItem {
   return { kind, name, status: 'violated', detail };
 }
 
-export function notShown(
-  { kind, name }: Goal,
-  detail: string,
-  obstacle?: ChecklistItem['obstacle'],
-): CountedItem {
+export function notShown({ kind, name }: Goal, detail: string, obstacle?: Obstacle): CountedItem {
   return { kind, name, status: 'not-shown', detail, ...(obstacle && { obstacle }) };
 }
 
@@ -115,24 +125,13 @@ export function fillIn(
   reported: Checklist,
   describe: (goal: Goal) => string,
 ): Checklist {
-  const keys = new Set(reported.map(keyOf));
-  const unreported = goals.filter((goal) => !keys.has(keyOf(goal)));
+  const keys = new Set(reported.map(goalKey));
+  const unreported = goals.filter((goal) => !keys.has(goalKey(goal)));
   return [...reported, ...unreported.map((goal) => notShown(goal, describe(goal)))];
 }
 
-/** Combines the items of several runs, one for each goal. One run is enough to meet a goal, and one is enough to fail it. Counts add up. */
-export function addUp(items: Checklist): Checklist {
-  const byGoal = new Map<string, ChecklistItem>();
-  for (const item of items) {
-    const before = byGoal.get(keyOf(item));
-    if (before === undefined || weightOf(item) > weightOf(before)) byGoal.set(keyOf(item), item);
-    else if (before.evidence && item.evidence)
-      byGoal.set(keyOf(item), { ...before, evidence: sumOfEvidence([before.evidence, item.evidence]) });
-  }
-  return [...byGoal.values()];
-}
-
-function weightOf({ status, obstacle }: ChecklistItem): number {
+/** Of two items for one goal, the heavier one stands. */
+export function weightOf({ status, obstacle }: ChecklistItem): number {
   return ['not-shown', 'met', 'stall', 'interrupted', 'harness-failure', 'violated'].indexOf(
     obstacle ?? status,
   );
@@ -151,6 +150,6 @@ export function openDetails(items: Checklist): readonly string[] {
   return [...new Set(open.toSorted((a, b) => weightOf(b) - weightOf(a)).map(({ detail }) => detail))];
 }
 
-function keyOf({ kind, name }: Goal): string {
+export function goalKey({ kind, name }: Goal): string {
   return `${kind} ${name}`;
 }

@@ -1,6 +1,7 @@
 // Something that a run saw go wrong, and that is no violation because a correct system may do it.
 
 import { plural } from './plural.ts';
+import type { RemarkLevel } from './remark.ts';
 
 /** From the most telling to the least. `bug`: a programming error. `dead-thread`: any other that ended a thread. */
 export const exceptionKinds = ['assertion', 'bug', 'dead-thread', 'error', 'outage'] as const;
@@ -17,7 +18,9 @@ export interface LoggedException {
 }
 
 export interface ExcusedEvent {
-  /** The row of the table of excuses, such as `service-down`. */
+  readonly status: 'excused';
+  readonly level: RemarkLevel;
+  /** The row of the table of excuses, such as `service-down`, or a kind of event that is never a violation, such as `logged-exception`. */
   readonly excuse: string;
   /** Equal for the same event in any run, so it has no times, addresses or node names. */
   readonly signature: string;
@@ -35,15 +38,16 @@ export function eventKey({ excuse, signature }: ExcusedEvent): string {
   return `${excuse} ${signature}`;
 }
 
-/** Keeps the first of each distinct event, with the total count. */
-export function distinctEvents<Event extends ExcusedEvent>(events: readonly Event[]): readonly Event[] {
-  const byKey = new Map<string, Event>();
-  for (const event of events) {
-    const first = byKey.get(eventKey(event));
-    byKey.set(eventKey(event), first === undefined ? event : { ...first, count: first.count + event.count });
-  }
-  return [...byKey.values()];
+type Described = Omit<ExcusedEvent, 'status' | 'count'> & Partial<Pick<ExcusedEvent, 'count'>>;
+
+export function excused(event: Described): ExcusedEvent {
+  return { status: 'excused', count: 1, ...event };
 }
+
+/** The `excuse` of an outage during a fault, which almost every run has. */
+export const faultOutage = 'fault-outage';
+/** The `excuse` of a node that keeps sending an old term of Raft. Its sentence has its own count. */
+export const staleTerm = 'stale-term';
 
 /** Exceptions that suggest a bug come first, and logged outage errors last. Otherwise the rarest comes first. */
 export function mostTellingFirst<Event extends ExcusedEvent>(events: readonly Event[]): readonly Event[] {

@@ -57,6 +57,11 @@ export function ignoredText(ignored: readonly Ignored[], maxLength = maxTextLeng
   return `${names.join(', ')}${more > 0 ? ` and ${groupedDigits(more)} more` : ''}`;
 }
 
+/** How a verdict's reason ends. Empty if the check used everything. */
+export function ignoredClause(ignored: readonly Ignored[]): string {
+  return ignored.length === 0 ? '' : `; not checked: ${ignoredText(ignored)}`;
+}
+
 interface WithIgnored {
   readonly ignored?: readonly Ignored[];
   readonly parts?: Readonly<Record<string, WithIgnored>>;

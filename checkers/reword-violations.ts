@@ -2,6 +2,7 @@
 
 import type { CheckResult } from './checker.ts';
 import type { Counterexample } from './counterexample.ts';
+import { reworded } from './wording.ts';
 
 export function rewordViolations(
   result: CheckResult,
@@ -9,16 +10,16 @@ export function rewordViolations(
 ): CheckResult {
   const { counterexamples, parts } = result;
   if (result.validity !== 'invalid') return result;
-  const reworded = counterexamples?.map(reword);
-  const [before, after] = [counterexamples?.[0]?.sentence, reworded?.[0]?.sentence];
+  const renamed = counterexamples?.map(reword);
+  const [before, after] = [counterexamples?.[0]?.sentence, renamed?.[0]?.sentence];
   const rewordedParts = Object.entries(parts ?? {}).map(([name, part]) => [
     name,
     rewordViolations(part, reword),
   ]);
   return {
     ...result,
-    ...(before !== undefined && { summary: result.summary.replace(before, () => after ?? before) }),
-    ...(reworded && { counterexamples: reworded }),
+    ...(before !== undefined && { summary: reworded(result.summary, before, after ?? before) }),
+    ...(renamed && { counterexamples: renamed }),
     ...(parts && { parts: Object.fromEntries(rewordedParts) }),
   };
 }

@@ -5,10 +5,10 @@ import type { ChecklistItem } from '../checklist.ts';
 import { type Phase, phases } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
 
-export interface CoverageItem extends ChecklistItem {
+export type CoverageItem = ChecklistItem & {
   /** Why it was not shown. Absent if that follows from another item. */
   readonly lacks?: readonly UnknownReason[];
-}
+};
 
 export interface Range {
   readonly from: number;

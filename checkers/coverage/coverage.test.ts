@@ -279,6 +279,6 @@ it('names an outage, and a reply after the heal is no success during the fault',
   expect(await check(['read'], [partition], read, cut, failedRead, ...late, read)).toMatchObject({
     validity: 'valid',
     summary: 'read succeeded before and after faults, but no read during them; applied: partition (1)',
-    caveat: 'no operation succeeded during partition faults',
+    excused: [{ sentence: 'no operation succeeded during partition faults' }],
   });
 });

@@ -17,7 +17,7 @@ import { callItem, countSuccesses, overlapItems, type Successes, servedIn } from
 import type { CoverageItem } from './coverage-item.ts';
 import { effectCounts, type FaultCoverage, faultCoverage } from './fault-coverage.ts';
 import type { NamedTarget } from './named-targets.ts';
-import { outageCaveats } from './outages.ts';
+import { fewAnswersCaveat, outageEvents } from './outages.ts';
 import { recoveryItem } from './recovery-coverage.ts';
 
 export interface CoveragePlan {
@@ -76,12 +76,14 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
       const calls = faultCalls(history);
       const caveats = [
         ...(plan.faults.some((band) => keptUnsyncedData(calls, band)) ? [unsyncedDataCaveat] : []),
-        ...(isCovered ? outageCaveats(history, spans) : []),
+        ...(isCovered ? fewAnswersCaveat(history) : []),
       ];
+      const outages = isCovered ? outageEvents(history, spans) : [];
       return {
         validity: isCovered ? 'valid' : 'unknown',
         summary: isCovered ? validSummary(plan, ok, faults) : missing.join('; '),
         ...(caveats.length > 0 && { caveat: caveats.join('; ') }),
+        ...(outages.length > 0 && { excused: outages }),
         details: {
           faults: Object.fromEntries(faults.map(({ name, counts }) => [name, { ...counts }])),
           ok: Object.fromEntries(ok),

@@ -10,7 +10,7 @@ import {
   type ScriptedOp,
   scripted,
 } from '../history/scripted-history.fixture.ts';
-import { outageCaveats } from './outages.ts';
+import { fewAnswersCaveat, outageEvents } from './outages.ts';
 
 const success = done(0, 'read');
 const failure = [invoke(0, 'read'), fail(0, 'read')];
@@ -30,7 +30,8 @@ function caveatsOf(...ops: readonly ScriptedOp[]): readonly string[] {
     const times = { from: index, struckAt: index, to: healIndex };
     return [{ fault: f, ...times, ...indexes, outcome: { status: 'applied', evidence: {} }, parts: [] }];
   });
-  return outageCaveats(scripted(...ops), spans);
+  const history = scripted(...ops);
+  return [...outageEvents(history, spans).map(({ sentence }) => sentence), ...fewAnswersCaveat(history)];
 }
 
 const outage = (faults: string, overlap = '') => [`no operation succeeded during ${faults} faults${overlap}`];

@@ -1,5 +1,6 @@
 // Describes a valid run in which the store served little. That can be correct, but the result must list it.
 
+import { type ExcusedEvent, excused, faultOutage } from '../excused-event.ts';
 import type { FaultSpan } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
 import { list } from '../linearizability/explain/describe-operation.ts';
@@ -9,9 +10,7 @@ import { isClientCall, isSuccess, withinSpans } from './call-coverage.ts';
 const minCallsOfOutage = 2;
 const minAnsweredShare = 0.2;
 
-export const outageWords = 'no operation succeeded during';
-
-export function outageCaveats(history: History, spans: readonly FaultSpan[]): readonly string[] {
+export function outageEvents(history: History, spans: readonly FaultSpan[]): readonly ExcusedEvent[] {
   const faults = [...new Set(spans.map(({ fault }) => fault))];
   const outages = faults.filter((name) =>
     isOutage(
@@ -19,17 +18,17 @@ export function outageCaveats(history: History, spans: readonly FaultSpan[]): re
       spans.filter(({ fault }) => fault === name),
     ),
   );
+  if (outages.length === 0) return [];
+  const names = list(outages).replace(/ and (?=\S+$)/, ' or ');
+  const sentence = `no operation succeeded during ${names} faults${overlapText(outages, spans)}`;
+  const reason = 'a system may be unavailable during a fault';
+  return [excused({ excuse: faultOutage, level: 'detail', signature: sentence, sentence, reason })];
+}
+
+export function fewAnswersCaveat(history: History): readonly string[] {
   const share = answeredShare(history);
-  return [
-    ...(outages.length === 0
-      ? []
-      : [
-          `${outageWords} ${list(outages).replace(/ and (?=\S+$)/, ' or ')} faults${overlapText(outages, spans)}`,
-        ]),
-    ...(share < minAnsweredShare
-      ? [`${Math.floor(100 * (1 - share))}% of all operations ended in an error or a timeout`]
-      : []),
-  ];
+  if (share >= minAnsweredShare) return [];
+  return [`${Math.floor(100 * (1 - share))}% of all operations ended in an error or a timeout`];
 }
 
 /** A store that survives each fault alone may stop when they overlap. */

@@ -24,9 +24,6 @@ export interface WriteCounts {
 
 export const noAcknowledgedWrite = 'no write was acknowledged';
 
-/** How the caveat with the number of unchecked writes ends. */
-export const uncheckedWords = 'unchecked by a later read';
-
 const maxNamed = 5;
 
 /** Makes a valid result unknown if it rests on too few writes, and otherwise adds the number of unchecked writes. */
@@ -64,7 +61,7 @@ export function requireEvidence(result: CheckResult, count: () => WriteCounts): 
   }
   return {
     ...result,
-    caveat: `${plural(unchecked, 'write')} ${uncheckedWords}`,
+    uncheckedWrites: unchecked,
     ...(missed > 0 && { afterFailedReads: { unchecked: missed, acknowledged } }),
   };
 }

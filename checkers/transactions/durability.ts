@@ -86,7 +86,7 @@ function withFinalState(
   if (isAboutNodes && !final.isMarked && !hasFaults(history))
     return withCaveat(result, `${count}, in a run without faults`);
 
-  const { caveat: _, lacks: __, claim: ___, ...rest } = result;
+  const { caveat: _caveat, uncheckedWrites: _unchecked, lacks: _lacks, claim: _claim, ...rest } = result;
   const others = result.validity === 'invalid' ? [result.summary] : [];
   const invalid = (sentence: string): CheckResult => ({
     ...rest,

@@ -90,8 +90,8 @@ export class BuildProgress {
 }
 
 /** A base image that lacks root, a shell or Node.js is probably the store's own. */
-function imageAdvice(reason: string): string {
-  const isBare = /unable to find user root|\/bin\/sh.*no such file|base image has no node/.test(reason);
+function imageAdvice(dockerError: string): string {
+  const isBare = /unable to find user root|\/bin\/sh.*no such file|base image has no node/.test(dockerError);
   return isBare ? "; to run your store's own image, pass it with --image instead of --base-image" : '';
 }
 

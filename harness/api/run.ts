@@ -9,6 +9,7 @@ import type { History } from '../../checkers/history/history.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
+import type { UncheckedItem } from '../../checkers/unchecked-item.ts';
 import type { Environment, MessageCount } from './environment.ts';
 import type { Role } from './system.ts';
 
@@ -108,6 +109,8 @@ export interface Verdict extends VerdictSentence {
   readonly checklist: Checklist;
   /** What went wrong without being a violation, each distinct event once. Absent if nothing did. */
   readonly excused?: readonly ExcusedEvent[];
+  /** What was not checked. It does not change the conclusion. Absent if there is no gap. */
+  readonly omissions?: readonly UncheckedItem[];
   /** For an unknown verdict: what to change to get a definite one, one short line per entry. */
   readonly advice?: readonly string[];
 }

@@ -1,7 +1,7 @@
 // A level that ignores real time allows a key's last read to lack acknowledged writes. The verdict stands, and lists them.
 
 import type { CheckResult } from '../../checkers/checker.ts';
-import type { ExcusedEvent } from '../../checkers/excused-event.ts';
+import { type ExcusedEvent, excused } from '../../checkers/excused-event.ts';
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import type { Json } from '../../checkers/json.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
@@ -9,7 +9,6 @@ import { plural } from '../../checkers/plural.ts';
 import { keyName, keyText } from '../../checkers/transactions/explain/value-text.ts';
 import type { TransactionTable } from '../../checkers/transactions/transaction-table.ts';
 import { unseenWrites } from '../../checkers/transactions/unseen-writes.ts';
-import { tolerated } from '../verdict/excuses/listed-excuses.ts';
 
 const maxNamed = 8;
 const maxInDetails = 10_000;
@@ -48,13 +47,13 @@ export function noteUnseenWrites(
   const more =
     unseen.length > maxNamed ? [`${groupedDigits(unseen.length - maxNamed)} more (see --json)`] : [];
   const subject = `${plural(unseen.length, 'acknowledged write')} ${unseen.length === 1 ? 'is' : 'are'}`;
-  const event = {
-    excuse: tolerated.id,
+  const event = excused({
+    excuse: 'tolerated',
+    level: 'detail',
     signature: 'acknowledged writes are missing from the last read of their key',
     sentence: `${subject} missing from the last read of the key, and may be lost: ${list([...named, ...more])}`,
     reason: `this level allows stale reads; ${remedy}`,
-    count: 1,
-  };
+  });
   return {
     result: { ...result, details: { ...Object(result.details), missingWrites: writes } },
     excused: [event],

@@ -1,7 +1,8 @@
 // Keeps the verdict of a history file to one readable line, however long the file's values and errors are. Pure.
 
-import { type Ignored, ignoredText } from '../../checkers/ignored.ts';
+import { type Ignored, ignoredClause } from '../../checkers/ignored.ts';
 import { plural } from '../../checkers/plural.ts';
+import { reworded } from '../../checkers/wording.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import type { Verdict } from '../verdict/ending.ts';
 
@@ -16,14 +17,14 @@ export function shortenVerdict(
   const excess = verdict.sentence.length - maxLength;
   if (excess <= 0) return { verdict };
   const whole = verdict.reason;
-  const claim = whole.replace(`; not checked: ${ignoredText(ignored)}`, '');
+  const claim = reworded(whole, ignoredClause(ignored), '');
   const unchecked = ignored.length === 0 ? '' : `; not checked: ${plural(ignored.length, 'item')}`;
   const room = whole.length - excess - unchecked.length;
   const isCut = claim.length > room;
   const reason =
     (isCut ? `${claim.slice(0, room - 1).replace(/ \S{0,20}$|\p{Cs}$/u, '')}…` : claim) + unchecked;
   return {
-    verdict: { ...verdict, reason, sentence: verdict.sentence.replace(whole, () => reason) },
+    verdict: { ...verdict, reason, sentence: reworded(verdict.sentence, whole, reason) },
     ...(isCut && { notes: [`In full: ${claim}`] }),
   };
 }

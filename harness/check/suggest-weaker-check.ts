@@ -40,7 +40,7 @@ const weakerChecks: Readonly<Record<string, readonly WeakerCheck[]>> = {
 
 /** For a set, whose elements may be messages that are delivered at least once. */
 export function suggestingDuplicates(result: CheckResult): CheckResult {
-  if (result.counterexamples?.[0]?.title !== 'duplicated element') return result;
+  if (result.counterexamples?.[0]?.shape !== 'appended-twice') return result;
   return { ...result, summary: `${result.summary}; if elements may repeat, use --allow duplicated` };
 }
 

@@ -2,6 +2,8 @@
 
 import { rm } from 'node:fs/promises';
 import { countsAgainstStore } from '../../checkers/checklist.ts';
+import { addUp } from '../../checkers/items.ts';
+import { omissionsByReason } from '../../reports/model/verdict/unchecked-items.ts';
 import { readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
 import {
   type FuzzFlags,
@@ -25,7 +27,6 @@ import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { additionLines, gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
 import { requiredOfCampaign } from '../campaigns/gate/requirements.ts';
 import { finishGate, pendingTests, runGate } from '../campaigns/gate/run-gate.ts';
-import { distinctOmissions, omissionsByReason } from '../campaigns/runner/omission.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
@@ -58,7 +59,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   const notes = [
     ...(gate.notes ?? []),
     ...testWarnings(gate.cells),
-    ...omissionsByReason(distinctOmissions(gate.omissions ?? [])).map(
+    ...omissionsByReason(addUp(gate.omissions ?? [])).map(
       ({ what, why, isPhrase }) => `this gate ${isPhrase ? 'leaves out' : 'does not test'} ${what}: ${why}`,
     ),
     ...neverValid.map((reason) => neverValidWarning('gate', reason)),

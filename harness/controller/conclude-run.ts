@@ -1,20 +1,18 @@
 // Checks what a run has recorded, with a control run if the verdict needs one.
 
-import { type Budget, budget, type CheckResult, withMaxPolls } from '../../checkers/checker.ts';
-import { liveness } from '../../checkers/faults/liveness.ts';
-import type { History } from '../../checkers/history/history.ts';
+import { type Budget, budget, withMaxPolls } from '../../checkers/checker.ts';
 import type { HarnessMeasures } from '../api/run.ts';
 import { simulatesInProcess } from '../core/environment-traits.ts';
 import { adds } from '../facts/additions.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
-import { checkRun, judgedRun, type RunChecks } from '../verdict/check-run.ts';
+import { checkRun, judgedRun } from '../verdict/check-run.ts';
+import type { RunRecord } from '../verdict/checks/check.ts';
 import { faultProblems } from '../verdict/fault-problems.ts';
 import { hiddenReadProblems } from '../verdict/notes/client-bugs.ts';
-import { idleNodesNote } from '../verdict/notes/idle-nodes.ts';
-import { leaderNote } from '../verdict/notes/leader-note.ts';
-import { raftFindingsOf } from '../verdict/raft/judge-raft.ts';
+import { raftFindingsOf } from '../verdict/raft/raft-findings.ts';
 import { withoutTimings } from '../verdict/without-timings.ts';
 import { type ControlRunner, makeControlRun, needsControl } from './control-run.ts';
+import { finishRun } from './finish-run.ts';
 import type { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
 
@@ -45,7 +43,7 @@ export async function concludeRun(
   for (const problem of faultProblems(history)) state.problems.push(problem);
   state.problems.push(...hiddenReadProblems(history, summary));
 
-  const checks = gatherChecks(plan, state, measures === undefined || state.isCutShort);
+  const checks = gatherChecks(plan, state, measures === undefined || state.end.isCutShort);
   const timeMs = Math.min(state.signal.aborted ? interruptedCheckMs : Infinity, plan.checkTimeoutMs);
   const newBudget = (): Budget => budget({ timeMs, memoryBytes: plan.checkMemoryBytes });
   // A simulated controller's clock stands still while it computes. What it leaves undecided is checked outside the simulation, and
@@ -53,17 +51,17 @@ export async function concludeRun(
   const isSimulated = environment.simulatesController === true;
   const limit = isSimulated ? withMaxPolls(simulatedCheckPolls + history.length, newBudget()) : newBudget();
   let checked = await state.stage('check', () => checkRun(history, checks, limit));
-  if (needsControl(checked.excused) && !isSimulated && adds(summary, 'control-run') && !state.isCutOff) {
+  if (needsControl(checked.excused) && !isSimulated && adds(summary, 'control-run') && !state.end.isCutOff) {
     const control = await state.stage('control run', () => makeControlRun(plan, state, runControl));
     state.seen.control = control;
     checked = await checkRun(history, { ...checks, control }, newBudget());
   }
   const result = simulatesInProcess(environment) ? withoutTimings(checked) : checked;
-  return state.finish(history, result, measures, suggestStrongerTest(result, history, checks));
+  return finishRun(plan, state, result, measures);
 }
 
 /** All that the verdict depends on, besides the history. */
-function gatherChecks(plan: TestPlan, state: RunState, isPartial: boolean): RunChecks {
+function gatherChecks(plan: TestPlan, state: RunState, isPartial: boolean): RunRecord {
   const { raftRecording, statusLines, leaderLines = [] } = state.recordings;
   const run = () => judgedRun(plan.summary, state.history(), state.facts, isPartial);
   const raftFindings = raftRecording && raftFindingsOf(raftRecording, run(), statusLines);
@@ -79,13 +77,4 @@ function gatherChecks(plan: TestPlan, state: RunState, isPartial: boolean): RunC
     // In-memory runs are fuzz trials, and the fuzzer reruns failing ones many times.
     verdictOnly: state.directory.path === undefined || plan.environment.simulatesController === true,
   };
-}
-
-function suggestStrongerTest(result: CheckResult, history: History, checks: RunChecks): readonly string[] {
-  const { plan, leaderLines = [] } = checks;
-  // Longer faults would not help a cluster that did not recover from these.
-  const isStalled = result.parts?.[liveness]?.lacks?.some(({ of }) => of === 'recovery') === true;
-  if (result.validity === 'invalid' || isStalled) return [];
-  const notes = [leaderNote(plan, history, leaderLines), idleNodesNote(plan, history)];
-  return notes.filter((note) => note !== undefined);
 }

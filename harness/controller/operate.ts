@@ -49,7 +49,7 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
   // so that open calls can complete, and again at the end, in case one was still being injected.
   const heal = () => healFaults(lifecycle.nemesis, state);
   const healEarly = () => void heal();
-  state.ending.addEventListener('abort', healEarly);
+  state.end.signal.addEventListener('abort', healEarly);
   observers.beforeOperations({ clock, context });
   try {
     const { eventLoopLagMs, achievedRate, lateReplies } = await interpret({
@@ -61,7 +61,7 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
       clock,
       timers: time.timers,
       measureLag: () => time.measureLag(),
-      signal: state.ending,
+      signal: state.end.signal,
       record(op) {
         for (const part of [nemesis, recovery, clients, observers]) part.observe(op);
         state.record(op);
@@ -72,7 +72,7 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
     });
     return { eventLoopLagMs, achievedRate, lateReplies };
   } finally {
-    state.ending.removeEventListener('abort', healEarly);
+    state.end.signal.removeEventListener('abort', healEarly);
     violations.stop();
     state.failFast?.end();
     observers.afterOperations();
@@ -88,6 +88,6 @@ async function healFaults(nemesis: Nemesis, state: RunState): Promise<void> {
   const heldIn = Object.values(outcome.evidence).flatMap((each) => rarePlacesIn(evidenceIn(each)));
   if (heldIn.length > 0) state.seen.heldAtEnd = heldIn;
   // The reason of an aborted run has been reported already.
-  if (outcome.status === 'failed' && !state.isAborted)
+  if (outcome.status === 'failed' && !state.end.isForEnvironment)
     state.problem('heal', outcome.reason ?? 'a fault could not be verified as healed');
 }

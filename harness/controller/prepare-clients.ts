@@ -33,7 +33,7 @@ export async function startClients(test: RunningTest): Promise<Disposable | unde
   if (start === undefined) return undefined;
   const findNode = assignThreads(test);
   const targets = Array.from({ length: plan.summary.concurrency }, (_, thread) => findNode(thread));
-  return state.stage('clients up', () => start(targets, state.ending, plan.workload.object));
+  return state.stage('clients up', () => start(targets, state.end.signal, plan.workload.object));
 }
 
 export function prepareClients(test: RunningTest, stream: Stream): Clients {

@@ -130,6 +130,6 @@ function viewRun({ plan, environment, state }: RunningTest, callTimeMs: () => nu
     reachedNodes: trackReachedNodes({ environment, system: plan.system }),
     callTimeMs: plan.environment.simulatesController === true ? callTimeMs : () => undefined,
     isDiscarded: () =>
-      state.ending.aborted && !state.isCutOff && !plan.keep && plan.summary.isAttached !== true,
+      state.end.signal.aborted && !state.end.isCutOff && !plan.keep && plan.summary.isAttached !== true,
   };
 }

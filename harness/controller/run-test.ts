@@ -82,7 +82,7 @@ async function recordRun(plan: TestPlan, state: RunState): Promise<HarnessMeasur
       using _ = await startClients(cluster);
       await syncFirstStart(cluster);
       const measures = await state.stage('operations', () => operate(cluster, observers));
-      state.endOperations();
+      state.end.afterOperations();
       await observers.beforeStop();
       await stopCluster(cluster);
       return measures;

@@ -140,6 +140,8 @@ export interface RecordedFacts {
   readonly nodesWithoutFiles?: readonly NodeName[];
   /** The names in `--settings` that the adapter never read. */
   readonly unreadSettings?: readonly string[];
+  /** The other settings that the user gave. */
+  readonly readSettings?: readonly string[];
   /** Why the environment could not show all of a Raft store's messages, as a clause. */
   readonly raftUnseen?: string;
   /** Why some of its traffic could not be read. */

@@ -1,6 +1,7 @@
 // Builds the outcome of a fault's call, which the history records. Pure.
 
 import type { Json } from '../../checkers/json.ts';
+import { quotes } from '../../checkers/wording.ts';
 import type { NodeName } from '../core/environment.ts';
 import type { FaultEvidence } from './fault-evidence.ts';
 import type { FaultOutcome } from './nemesis.ts';
@@ -38,7 +39,7 @@ export function joinReasons(
   const some = outcomes.filter(([, { status }]) => status === wanted);
   // An environment's error already names its node.
   const named = some.map(([name, { reason = wanted }]) =>
-    reason.startsWith(`${name}: `) ? reason : `${name}: ${reason}`,
+    quotes(reason, `${name}: `) ? reason : `${name}: ${reason}`,
   );
   return named.join('; ') || 'no node was chosen';
 }

@@ -160,6 +160,34 @@ describe('house rules', () => {
     expect(files.filter((file) => effect.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
   });
 
+  it("no decision reads Faultline's own sentences", () => {
+    const words = '(?:sentence|summary|reason|signature|detail|caveat|note|why|advice|title|happened)';
+    const readsWords = new RegExp(
+      [
+        String.raw`\b${words}\??\.(?:startsWith|endsWith|includes|replace|indexOf|split|match|matchAll|search)\(`,
+        String.raw`/\w*\.(?:test|exec)\((?:\w+\??\.)*${words}\)`,
+        String.raw`\b${words} [!=]== (?:'[^'\n]* |\w+(?:Reason|Words|Note)\b)`,
+      ].join('|'),
+    );
+    const mayReadWords = [
+      // A store's logs, and the words of earlier versions.
+      'harness/core/crash-logs/',
+      'harness/stored/',
+      // A benchmark reads the output, as a user would.
+      'harness/bench/',
+      // These only lay out text.
+      'reports/model/verdict/sentence-parts.ts',
+      'reports/model/violation/describe-violation.ts',
+      'reports/text/trailing-command.ts',
+      // It withdraws a note that it has made itself.
+      'checkers/formats/rules/time-order.ts',
+    ];
+    const files = production.filter((file) => !mayReadWords.some((path) => file.startsWith(path)));
+    expect(files.filter((file) => readsWords.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
+    for (const code of ["reason.startsWith('no ')", '/lost/.test(item.detail)', "title === 'lost write'"])
+      expect(code).toMatch(readsWords);
+  });
+
   it('nothing that the checker interface imports refers back to it', () => {
     const reached = new Set(importsOf('checkers/checker.ts'));
     for (const file of reached) for (const target of importsOf(file)) reached.add(target);

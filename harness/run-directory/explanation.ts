@@ -4,6 +4,7 @@
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import { fileInDirectory } from '../run-directory/file-in-directory.ts';
+import { migrateExplanation } from '../stored/explanation.ts';
 
 export const explanationFile = 'explanation.json';
 /** In the directory of the original run. */
@@ -40,6 +41,8 @@ const stepSchema = v.object({
   isUndelivered: v.exactOptional(v.literal(true)),
   /** The step may belong to another operation. */
   isUncertain: v.exactOptional(v.literal(true)),
+  /** Such as the start of a sync, whose end is a step too. */
+  isDetail: v.exactOptional(v.literal(true)),
   /** The value of `replay --debug` for this step. */
   moment: v.exactOptional(v.string()),
   code: v.exactOptional(codeSchema),
@@ -54,6 +57,8 @@ const highlightSchema = v.object({
 
 const diagramSchema = v.object({
   title: v.string(),
+  /** The number of the operation that it follows. */
+  operation: v.exactOptional(v.number()),
   steps: v.array(stepSchema),
   notes: v.array(v.string()),
 });
@@ -129,7 +134,10 @@ async function readOptional<Output>(
 ): Promise<Output | undefined> {
   const text = await readFile(await fileInDirectory(directory, file), 'utf8').catch(() => undefined);
   if (text === undefined) return undefined;
-  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), text);
+  const parsed = v.safeParse(
+    v.pipe(v.string(), v.parseJson(), v.transform(migrateExplanation), schema),
+    text,
+  );
   if (parsed.success) return parsed.output;
   warn(`${file} is invalid, so the report leaves it out: ${parsed.issues[0].message}`);
   return undefined;

@@ -2,8 +2,11 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { History } from '../../checkers/history/history.ts';
 import { matchingLines } from '../facts/node-logs.ts';
-import { judgeLogs } from '../verdict/checks/judge-logs.ts';
+import { judgedRun } from '../verdict/check-run.ts';
+import { checkLogs } from '../verdict/checks/judge-logs.ts';
+import { sorted } from '../verdict/checks/outcome.fixture.ts';
 import { findForbiddenLines } from './forbidden-lines.ts';
 
 it('finds lines that must never be logged, with the lines around them', async () => {
@@ -27,7 +30,10 @@ it('finds lines that must never be logged, with the lines around them', async ()
         context: lines.slice(17, 33),
       },
     ]);
-    const result = judgeLogs({ exits: [], forbiddenLines: found }, [], [])[0]?.result;
+    const plan = { nodes: [], faults: [], environment: 'sim' };
+    const { result } = sorted(
+      checkLogs(judgedRun(plan, History.of([]), { exits: [], forbiddenLines: found }, false)),
+    );
     expect(result).toMatchObject({
       validity: 'invalid',
       summary: 'n2 logged a forbidden line: panic: index 3 (nodes/n2/log.txt:21)',

@@ -13,6 +13,7 @@ import { type Json, parseJson } from '../../checkers/json.ts';
 import type { RaftFindings } from '../../checkers/raft/check-raft.ts';
 import { objectCheckers } from '../../checkers/registry.ts';
 import { levels } from '../../checkers/transactions/levels.ts';
+import type { UncheckedItem } from '../../checkers/unchecked-item.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming } from '../api/run.ts';
 import type { MessageCount } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
@@ -128,6 +129,7 @@ const runSchema = v.object({
       reason: v.optional(v.string(), ''),
       checklist: v.optional(listOf<ChecklistItem>()),
       excused: v.optional(listOf<ExcusedEvent>()),
+      omissions: v.optional(listOf<UncheckedItem>()),
     }),
   ),
   /** The workload's checker. */
@@ -156,6 +158,7 @@ const runSchema = v.object({
     }),
   ),
   loggedExceptions: v.exactOptional(listOf<CountedException>()),
+  readSettings: v.exactOptional(v.array(v.string())),
   unreadSettings: v.exactOptional(v.array(v.string())),
   nodesWithoutFiles: v.exactOptional(v.array(v.string())),
   raftUnseen: v.exactOptional(v.string()),
@@ -211,6 +214,7 @@ export async function readSavedRun(path: string) {
   return {
     ...run,
     excused: verdict?.excused,
+    omissions: verdict?.omissions,
     plan: run.plan as unknown as PlanSummary,
     /** The reason for the verdict, if that was a violation. */
     violation: verdict?.conclusion === 'violation' ? verdict.reason : undefined,

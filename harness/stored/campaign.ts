@@ -3,11 +3,16 @@
 import { type Conclusion, itemFor } from '../../checkers/checklist.ts';
 import { oneRun } from '../../checkers/item-evidence.ts';
 import { stableLine } from '../core/crash-logs/crash-site.ts';
+import { migrateItems, withMigratedItems } from './items.ts';
 import { eachObject, elementsOf, ifObject, type Members, membersOf, update } from './members.ts';
 import { migrateConfig } from './test-settings.ts';
 import { reasonInSentence, withReason } from './verdict-sentence.ts';
 
 export function migrateCampaign(stored: unknown): unknown {
+  return withMigratedItems(inFormat2(stored));
+}
+
+function inFormat2(stored: unknown): unknown {
   const campaign = membersOf(stored);
   if (campaign['format'] !== 1) return stored;
   return update(
@@ -16,15 +21,9 @@ export function migrateCampaign(stored: unknown): unknown {
       plan: (plan) => ifObject(plan, (members) => migratePlan(members, campaign['ineffectiveFaults'])),
       verdict: (verdict) => ifObject(verdict, (members) => withChecklist(withReason(members))),
       findings: (findings) => eachObject(findings, (finding) => ({ faults: {}, ...finding })),
-      omissions: migrateOmissions,
       notes: withoutPinAdvice,
     },
   );
-}
-
-/** Up to 0.8.0, every omission was a warning. */
-export function migrateOmissions(omissions: unknown): unknown {
-  return eachObject(omissions, (omission) => ({ level: 'warning', ...omission }));
 }
 
 /** Following that advice would no longer change anything. */
@@ -49,7 +48,7 @@ function withChecklist(verdict: Members): Members {
 
 export function migrateTrialLine(stored: unknown): unknown {
   return ifObject(stored, (line) =>
-    update(withViolations(line), {
+    update(migrateItems(withViolations(line)), {
       campaign: (plan) => ifObject(plan, migratePlan),
       violations: distinctViolations,
     }),

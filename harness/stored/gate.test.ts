@@ -17,7 +17,7 @@ it("gives a gate today's names for its thresholds, systems and mutants", () => {
     cells: [{ name: 'a', words: ['test', 'register', '--system', 'redis'] }],
     notes: ['no Docker'],
     fuzz: { mutant: 'minority-quorum' },
-    omissions: [{ level: 'warning', kind: 'fault', name: 'power' }],
+    omissions: [{ status: 'unchecked', level: 'warning', kind: 'fault', name: 'power' }],
   });
 });
 

@@ -2,12 +2,32 @@
 
 import { violated } from '../../checkers/checklist.ts';
 import { defined } from '../core/defined.ts';
-import { migrateCampaign, migrateOmissions, withoutPinAdvice } from './campaign.ts';
+import { migrateCampaign, withoutPinAdvice } from './campaign.ts';
+import { migrateItems, withMigratedItems } from './items.ts';
 import { eachObject, elementsOf, ifObject, type Members, membersOf, update } from './members.ts';
 import { migrateArgv, migrateConfig } from './test-settings.ts';
 import { withReason } from './verdict-sentence.ts';
 
 export function migrateGate(stored: unknown): unknown {
+  return ifObject(inFormat2(stored), (gate) =>
+    update(migrateItems(gate), {
+      results: (results) => ifObject(results, withItemsOfAttempts),
+      verdict: withMigratedItems,
+      campaign: migrateCampaign,
+    }),
+  );
+}
+
+function withItemsOfAttempts(results: Members): Members {
+  const attempts = (stored: unknown): unknown => eachObject(stored, migrateItems);
+  const entries = Object.entries(results).map(([name, result]) => [
+    name,
+    ifObject(result, (members) => update(members, { attempts })),
+  ]);
+  return Object.fromEntries(entries) as Members;
+}
+
+function inFormat2(stored: unknown): unknown {
   const gate = membersOf(stored);
   if (gate['format'] !== 1) return stored;
   const tests = elementsOf(gate['cells']).map(membersOf);
@@ -19,8 +39,6 @@ export function migrateGate(stored: unknown): unknown {
       results: (results) => ifObject(results, (members) => migrateResults(members, tests)),
       verdict: (verdict) => ifObject(verdict, withReason),
       fuzz: (flags) => ifObject(flags, migrateConfig),
-      campaign: migrateCampaign,
-      omissions: migrateOmissions,
       notes: withoutPinAdvice,
     },
   );

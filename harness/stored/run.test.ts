@@ -73,5 +73,5 @@ it("gives a run's config and command today's names, and the first start that the
 });
 
 it.each([null, 3, [], { format: 2, unexpectedExits: [] }])('leaves %j to the schema', (stored) => {
-  expect(migrateRun(stored, results)).toBe(stored);
+  expect(migrateRun(stored, results)).toStrictEqual(stored);
 });

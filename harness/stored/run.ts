@@ -1,5 +1,6 @@
 // Migrates a run's run.json from format 1 to format 2. Pure.
 
+import { migrateEvents, withMigratedItems, withoutGapNotes } from './items.ts';
 import { eachObject, elementsOf, ifObject, type Members, membersOf, omit, update } from './members.ts';
 import { recordedChecksOf } from './recorded-checks.ts';
 import { migrateCommand, migrateConfig, needsFirstStartLoss } from './test-settings.ts';
@@ -11,6 +12,18 @@ export function isOldRun(stored: unknown): boolean {
 
 /** `results` is the run's results.json, if it has one. */
 export function migrateRun(stored: unknown, results?: unknown): unknown {
+  return ifObject(inFormat2(stored, results), (run) =>
+    update(run, {
+      verdict: withMigratedItems,
+      notes: withoutGapNotes,
+      control: (control) => ifObject(control, (members) => update(members, { listed: migrateEvents })),
+      recordedChecks: (checks) =>
+        ifObject(checks, (all) => update(all, { liveness: withMigratedItems, nodes: withMigratedItems })),
+    }),
+  );
+}
+
+function inFormat2(stored: unknown, results: unknown): unknown {
   if (!isOldRun(stored)) return stored;
   const run = membersOf(stored);
   const [checker = 'linearizable'] = Object.keys(membersOf(membersOf(membersOf(results)['result'])['parts']));

@@ -4,9 +4,11 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import { type Checklist, type Conclusion, conclusionOf, openDetails } from '../../checkers/checklist.ts';
 import { leadingException } from '../../checkers/excused-event.ts';
 import { liveness } from '../../checkers/faults/liveness.ts';
-import { ignoredIn, ignoredText } from '../../checkers/ignored.ts';
+import { ignoredClause, ignoredIn } from '../../checkers/ignored.ts';
 import { plural } from '../../checkers/plural.ts';
+import { reworded } from '../../checkers/wording.ts';
 import type { VerdictSentence } from '../api/run.ts';
+import { defined } from '../core/defined.ts';
 import { faultsText } from '../facts/version-pair.ts';
 import { nodesCheck } from './checks/recovery.ts';
 import type { Ending, Verdict } from './ending.ts';
@@ -27,13 +29,12 @@ export function conclude(ending: Ending): Verdict {
     partial: ending.partial,
     ...(advice.length === 0 ? {} : { advice }),
     checklist,
-    ...(ending.result.excused && { excused: ending.result.excused }),
+    ...defined({ excused: ending.result.excused, omissions: ending.result.omissions }),
   };
 }
 
 function sentenceOf(conclusion: Conclusion, checklist: Checklist, ending: Ending): VerdictSentence {
-  const ignored = ignoredIn(ending.result);
-  const unchecked = ignored.length === 0 ? '' : `; not checked: ${ignoredText(ignored)}`;
+  const unchecked = ignoredClause(ignoredIn(ending.result));
   return verdictSentence(conclusion, reasonOf(conclusion, checklist, ending) + unchecked, {
     mutant: ending.plan?.mutant,
     circumstances: circumstances(conclusion, ending),
@@ -48,6 +49,7 @@ function reasonOf(conclusion: Conclusion, checklist: Checklist, ending: Ending):
     case 'violation':
       return [
         result.summary,
+        ...(result.context ?? []),
         ...(result.excused ?? []).flatMap(({ mayBeCause, sentence }) =>
           mayBeCause ? `possible cause: ${sentence}` : [],
         ),
@@ -101,7 +103,7 @@ export function workloadResult(result: CheckResult): CheckResult {
 /** Without the checker's count of operations, which would read as a second total beside the run's. */
 export function uncountedSummary(result: CheckResult): string {
   const { summary, checkedCount } = workloadResult(result);
-  return checkedCount === undefined ? summary : summary.replace(checkedCount.clause, '');
+  return checkedCount === undefined ? summary : reworded(summary, checkedCount.clause, '');
 }
 
 function circumstances(conclusion: Conclusion, { operations, plan }: Ending): string {

@@ -3,9 +3,9 @@ import type { Validity } from '../../checkers/checker.ts';
 import { conclusionOf, met, violated } from '../../checkers/checklist.ts';
 import { oneRun } from '../../checkers/item-evidence.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
+import { asOneCheck, combine, resultOfAll } from './checks/outcome.ts';
 import { conclude } from './conclude.ts';
 import type { Ending } from './ending.ts';
-import { addUpJudgements, asOneCheck } from './judgement.ts';
 import { runChecklist, withoutMutantGoal } from './run-checklist.ts';
 
 const ending = (validity: Validity, changes: Partial<Ending> = {}): Ending => ({
@@ -52,6 +52,6 @@ it('a run that need not catch its mutant keeps all other goals', () => {
 
 it('a valid verdict lists the caveats of all checks as excused', () => {
   const part = { validity: 'valid', summary: 'no crashes', caveat: 'n1 refused all calls' } as const;
-  const result = addUpJudgements([asOneCheck('crashes', part, oneRun)]);
+  const result = resultOfAll(combine(asOneCheck('crashes', part, oneRun)));
   expect(conclude(ending('valid', { result })).excused).toMatchObject([{ sentence: part.caveat }]);
 });

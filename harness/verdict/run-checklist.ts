@@ -10,9 +10,10 @@ import {
 } from '../../checkers/checklist.ts';
 import { coverageGoals } from '../../checkers/coverage/coverage.ts';
 import { oneRun } from '../../checkers/item-evidence.ts';
+import { isOnChecklist } from '../../checkers/items.ts';
 import type { HarnessProblem } from '../api/run.ts';
+import { asOneCheck } from './checks/outcome.ts';
 import type { Ending } from './ending.ts';
-import { asOneCheck } from './judgement.ts';
 
 export const completionGoal: Goal = { kind: 'run', name: 'completion' };
 /** A run with a mutant is never valid: it must detect the injected bug. */
@@ -29,7 +30,7 @@ export function runChecklist(ending: Ending): Checklist {
   const { plan, result } = ending;
   const goals = plan === undefined ? [] : [...plan.goals, ...coverageGoals(plan)];
   const reported = [
-    ...(result.checklist ?? asOneCheck('history', result, oneRun).items),
+    ...(result.checklist ?? asOneCheck('history', result, oneRun).items.filter(isOnChecklist)),
     ...endingItems(ending),
   ];
   return fillIn(goals, reported, ({ kind, name }) =>

@@ -61,7 +61,7 @@ export function namesWrongResult(signatureOrKind: string): boolean {
   );
 }
 
-interface Shaped {
+export interface Shaped {
   readonly shape?: string | undefined;
   readonly evidence?:
     | { readonly kind?: string; readonly anomaly?: string; readonly watch?: WatchEvidence }

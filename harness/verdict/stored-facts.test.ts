@@ -67,11 +67,11 @@ it('leaves late work unknown by its control run, and lists a recurring exception
 });
 
 it('convicts a healthy majority that served nothing, and knows of its missing files and failover', async () => {
-  const { reason, excused } = await verdictOf(join(import.meta.dirname, 'testdata/majority-run'));
+  const { reason, omissions } = await verdictOf(join(import.meta.dirname, 'testdata/majority-run'));
   expect(reason).toMatch(
     /^n1 was killed, and has no file .*lost write on key long-2.*a healthy majority served nothing/,
   );
-  expect(excused?.map(({ excuse }) => excuse)).toEqual(['no-failover', 'unshown-replication']);
+  expect(omissions?.map(({ name }) => name)).toEqual(['failover', 'replication']);
 });
 
 it('convicts a follower that stayed behind', async () => {

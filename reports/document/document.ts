@@ -5,6 +5,7 @@ import type { LeftOut, RunCase } from '../files/junit-xml.ts';
 import type { Html } from '../html/escape.ts';
 import type { Look } from '../html/icons.ts';
 import type { StatusRow } from '../html/status-list.ts';
+import { givesReason } from '../model/verdict/sentence-parts.ts';
 
 /** A `run` is a directory with a report, relative to the document's. Only the page has links, so other formats spell out a run without a text. */
 export type Inline = { readonly code: string } | { readonly run: string | undefined; readonly text?: string };
@@ -116,8 +117,7 @@ function paragraph(text: string): Block {
 
 /** What the text formats show next to the verdict's line. */
 export function besideVerdict({ sentence, reason, lead }: Document): Blocks {
-  const isSaid = sentence.replace(/ \(systems?: [^)]*\)/, '').includes(reason);
-  return [!isSaid && reason, ...lead];
+  return [!givesReason(sentence, reason) && reason, ...lead];
 }
 
 export function adviceLines({ advice }: Document): readonly string[] {

@@ -2,7 +2,7 @@
 // violation is a failure. An unknown result or a harness problem is an error, never a pass.
 
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { eventLines } from '../model/verdict/excused-events.ts';
+import { listedLines } from '../model/verdict/excused-events.ts';
 import { incidentParts, remarkParts, violationParts } from '../model/verdict/verdict-parts.ts';
 import { plainLines } from '../model/verdict/verdict-text.ts';
 import { counterexampleTitle } from '../model/violation/describe-violation.ts';
@@ -37,7 +37,7 @@ function caseOf(run: TestRun): RunCase {
       report: 'report.html',
       ...(plan.mutant === undefined ? {} : { mutant: plan.mutant }),
     },
-    output: [...eventLines(verdict.excused ?? []), ...notes].join('\n'),
+    output: [...listedLines(verdict), ...notes].join('\n'),
   };
 }
 

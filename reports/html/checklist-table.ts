@@ -19,6 +19,7 @@ const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
   target: 'Fault:',
   call: 'Call:',
   overlap: 'During faults:',
+  setting: 'Setting:',
   recovery: 'Recovery',
   node: 'Node:',
   workload: 'Workload:',

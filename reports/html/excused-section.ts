@@ -39,5 +39,5 @@ function excusedTable(events: readonly ListedEvent[]): Html {
   const columns = ['What happened', ...numbers('Times'), 'Why it is excused'];
   return html`<p class="quiet">${excusedIntroduction(events)}</p>
 ${table('Excused events', columns, rows, { captioned: false, stacked: true, limit: 200 })}
-${folded('The limits of these excuses', table('Excuses', ['Excuse', ...excuseColumns.map(capitalized)], limits, { captioned: false, stacked: true }))}`;
+${limits.length === 0 ? undefined : folded('The limits of these excuses', table('Excuses', ['Excuse', ...excuseColumns.map(capitalized)], limits, { captioned: false, stacked: true }))}`;
 }

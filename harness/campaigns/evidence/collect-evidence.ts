@@ -3,6 +3,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { isClientMessage } from '../../../reports/model/cause/merged-steps.ts';
+import { operationNumber } from '../../../reports/model/operations/operation-numbers.ts';
 import { capitalized } from '../../../reports/model/violation/describe-violation.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Evidence, type Frame, noEvidence, type Step } from '../../run-directory/explanation.ts';
@@ -72,6 +73,7 @@ export async function collectEvidence(
     })),
     diagrams: diagrams.map(({ followed, steps: own, omitted }) => ({
       title: capitalized(trail.nameOf(followed)),
+      operation: operationNumber(run.history, followed.operation.id),
       steps: own.map((step) => withCode(step, followed)),
       notes: notesOn(followed, omitted),
     })),

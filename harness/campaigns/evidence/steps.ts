@@ -4,8 +4,7 @@ import { constants } from 'node:os';
 import { defined } from '../../core/defined.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { Step } from '../../run-directory/explanation.ts';
-import type { PowerLoss } from '../inspection/journal.ts';
-import { type Call, clientMachine } from '../inspection/journal.ts';
+import { type Call, clientMachine, type PowerLoss } from '../inspection/journal.ts';
 import { crashText, failureText, fileText, previewOf, rangeText } from './call-text.ts';
 import { fateOf } from './dropped-bytes.ts';
 import { type FollowedOperation, isOutput } from './follow-operation.ts';
@@ -53,7 +52,7 @@ export function stepOf(call: Call, traffic: Traffic, followed?: FollowedOperatio
         : { ...common, kind: 'failure', text: `${what}: ${failure}` };
     }
     case 'sync':
-      return { ...common, kind: 'disk', text: `start to sync ${fileText(call)}` };
+      return { ...common, kind: 'disk', text: `start to sync ${fileText(call)}`, isDetail: true };
     case 'synced': {
       const failure = failureText(call);
       return {

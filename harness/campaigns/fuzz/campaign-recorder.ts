@@ -3,8 +3,8 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { UncheckedItem } from '../../../checkers/unchecked-item.ts';
 import { defined } from '../../core/defined.ts';
-import type { Omission } from '../runner/omission.ts';
 import { type Campaign, campaignFormat, concludeCampaign } from './campaign.ts';
 import { runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
 import { type FunctionCoverage, mergeCoverage } from './coverage/function-coverage.ts';
@@ -22,7 +22,7 @@ export class CampaignRecorder {
   missedOpening: Campaign['missedOpening'];
   usageError: string | undefined;
   /** In addition to the target's omissions. */
-  readonly omissions: Omission[] = [];
+  readonly omissions: UncheckedItem[] = [];
   readonly #directory: string;
   readonly #plan: CampaignPlan;
   readonly #target: Pick<FuzzTarget, 'notes' | 'omissions'>;
@@ -90,7 +90,6 @@ export class CampaignRecorder {
 
   /** The result so far. */
   result(ended?: Campaign['ended']): Campaign {
-    const omissions = [...(this.#target.omissions ?? []), ...this.omissions];
     return concludeCampaign({
       format: campaignFormat,
       startedAt: this.#startedAt,
@@ -103,7 +102,7 @@ export class CampaignRecorder {
       }),
       missing: [],
       notes: [...this.#target.notes, ...this.#notes],
-      ...(omissions.length > 0 && { omissions }),
+      omissions: [...(this.#target.omissions ?? []), ...this.omissions],
       elapsedMs: this.#elapsedMs,
       ...this.#tally.totals(this.#plan.space),
       ...(this.#functions.length > 0 && { functions: this.#functions }),

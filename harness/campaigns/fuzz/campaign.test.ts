@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { unchecked } from '../../../checkers/unchecked-item.ts';
 import { defined } from '../../core/defined.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
 import { concludeCampaign, representativeRun } from './campaign.ts';
@@ -77,7 +78,7 @@ describe('a campaign', () => {
     ['partition', 'unknown'],
     ['delay', 'valid'],
   ])('is, if this machine cannot inject %s, %s', (name, conclusion) => {
-    const omissions = [{ level: 'warning', kind: 'fault', name, why: 'not possible here' } as const];
+    const omissions = [unchecked({ level: 'warning', kind: 'fault', name, why: 'not possible here' })];
     expect(campaignOf([validTrial(1)], { omissions }).verdict.conclusion).toBe(conclusion);
   });
 

@@ -2,7 +2,6 @@
 
 import * as v from 'valibot';
 import {
-  addUp,
   type Checklist,
   type ChecklistItem,
   conclusionOf,
@@ -11,13 +10,15 @@ import {
   notShown,
   openDetails,
 } from '../../../checkers/checklist.ts';
+import { addUp, type Item, listsOf } from '../../../checkers/items.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { quotes } from '../../../checkers/wording.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
+import { defined } from '../../core/defined.ts';
 import { conclusions } from '../../core/exit-codes.ts';
 import { verdictSentence } from '../../verdict/verdict-sentence.ts';
-import { checklistShape, excusedMembers, extentShape } from '../runner/checklist-shape.ts';
+import { checklistShape, excusedMembers, extentShape, omissionsShape } from '../runner/checklist-shape.ts';
 import { nodeLogShape } from '../runner/failed-node-log.ts';
-import { omissionShape } from '../runner/omission.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
 import { groupFindings } from './finding-groups.ts';
 import { missedOpeningShape } from './missed-opening.ts';
@@ -39,6 +40,8 @@ const exampleShape = v.object({
   run: optional(v.pipe(v.string(), v.regex(/^runs\/\w[\w-]*$/))),
   /** The run also has a violation with another signature. */
   hasOtherFindings: optional(v.boolean()),
+  /** Its violation is a deleted key that came back. */
+  missesDelete: v.exactOptional(v.literal(true)),
   operations: optional(v.number()),
   workload: optional(v.string()),
   faults: v.array(v.string()),
@@ -103,7 +106,7 @@ export const campaignShape = v.object({
   /** Remarks that do not change the verdict. */
   notes: v.array(v.string()),
   /** Absent if it left out nothing. */
-  omissions: v.exactOptional(v.array(omissionShape)),
+  omissions: v.exactOptional(omissionsShape),
   /** Absent if it had time for its whole opening. */
   missedOpening: optional(missedOpeningShape),
   elapsedMs: v.number(),
@@ -140,9 +143,11 @@ export type ExampleTrial = v.InferOutput<typeof exampleShape>;
 
 type Counted = Omit<Campaign, 'verdict'>;
 
-/** `shown` is the sum of the trials' checklists. */
-export function concludeCampaign({ shown, ...campaign }: Counted & { readonly shown: Checklist }): Campaign {
-  const checklist = campaignChecklist(campaign, shown);
+/** `shown` is the sum of the trials' items. The campaign's own omissions join it. */
+export function concludeCampaign(counted: Counted & { readonly shown: readonly Item[] }): Campaign {
+  const { shown, omissions: own = [], ...campaign } = counted;
+  const { checklist: ofTrials, omissions } = listsOf(addUp([...own, ...shown]));
+  const checklist = campaignChecklist(counted, ofTrials);
   const conclusion = conclusionOf(checklist);
   const { shard, mutant, system, adapter } = campaign.plan;
   // A campaign that names no system gets this one, which must not pass for the user's.
@@ -152,6 +157,7 @@ export function concludeCampaign({ shown, ...campaign }: Counted & { readonly sh
   const reason = part + claimOf(campaign, checklist);
   return {
     ...campaign,
+    ...defined({ omissions }),
     verdict: { conclusion, ...verdictSentence(conclusion, reason, context), checklist },
   };
 }
@@ -257,7 +263,7 @@ function shortcomings(campaign: Counted, checklist: Checklist): readonly string[
   );
   const cause = commonCause(campaign);
   const causes =
-    cause === undefined || open.some((detail) => detail.includes(cause)) ? [] : [`cause: ${cause}`];
+    cause === undefined || open.some((detail) => quotes(detail, cause)) ? [] : [`cause: ${cause}`];
   const more = open.length - maxShortcomings;
   return more > 0
     ? [...open.slice(0, maxShortcomings), `${plural(more, 'more item')} not shown`]
@@ -270,13 +276,8 @@ export function newFindings({ findings }: Pick<Campaign, 'findings'>): readonly 
 
 /** `prefix` leads to the campaign's directory. */
 export function excusedOf({ excused }: Campaign, prefix = ''): readonly ListedEvent[] {
-  return excused.map(({ excuse, signature, sentence, reason, count, exception, example: { run } }) => ({
-    ...(exception && { exception }),
-    excuse,
-    signature,
-    sentence,
-    reason,
-    count,
+  return excused.map(({ trials: _trials, example: { run }, ...event }) => ({
+    ...event,
     ...(run !== undefined && { run: prefix + run }),
   }));
 }

@@ -1,7 +1,7 @@
 // The numbers of nodes that the trials of a campaign have. Pure.
 
 import { plural } from '../../../checkers/plural.ts';
-import type { Omission } from '../runner/omission.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import type { FuzzOptions } from './fuzz-options.ts';
 
 type SizeOptions = Pick<FuzzOptions, 'nodes' | 'sizes'>;
@@ -20,16 +20,17 @@ export function mainNodes(options: SizeOptions): FuzzOptions['nodes'] {
   return options.nodes ?? drawnSizes(options)[0];
 }
 
-export function undrawnSizes(options: SizeOptions): readonly Omission[] {
+export function undrawnSizes(options: SizeOptions): readonly UncheckedItem[] {
   const drawn = drawnSizes(options);
   return (options.sizes ?? [])
     .filter((size) => !drawn.includes(size))
-    .map((size) => ({
-      level: 'detail',
-      kind: 'other',
-      name: `fuzzing with ${plural(size, 'node')}`,
-      why: 'a cluster without a spare node needs a campaign of its own',
-    }));
+    .map((size) =>
+      unchecked({
+        level: 'detail',
+        name: `fuzzing with ${plural(size, 'node')}`,
+        why: 'a cluster without a spare node needs a campaign of its own',
+      }),
+    );
 }
 
 /** `nodes` and `sizes` answer the same question, so either of them replaces both. */

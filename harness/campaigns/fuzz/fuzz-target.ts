@@ -1,7 +1,7 @@
 // What a campaign needs from the system that it fuzzes: the built-in register, or any store.
 
+import type { UncheckedItem } from '../../../checkers/unchecked-item.ts';
 import type { Activity } from '../../terminal/activity-file.ts';
-import type { Omission } from '../runner/omission.ts';
 import type { FunctionCoverage } from './coverage/function-coverage.ts';
 import type { SystemTiming } from './system-timing.ts';
 import type { CampaignPlan, TrialLine } from './trial-line.ts';
@@ -23,7 +23,7 @@ export interface FuzzTarget extends AsyncDisposable {
   /** What was left out of the search, and why. May grow while trials run. */
   readonly notes: readonly string[];
   /** It may grow while the campaign runs. */
-  readonly omissions?: readonly Omission[];
+  readonly omissions?: readonly UncheckedItem[];
   /** Measures the system, if its trials depend on that. Called once. */
   start(signal: AbortSignal, say: (text: string) => void, observe: ObserveTrial): Promise<TrialSource>;
 }

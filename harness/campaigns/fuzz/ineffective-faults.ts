@@ -1,7 +1,7 @@
 // The faults that a campaign tried, and that never took effect, as warnings. They change no verdict.
 
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import type { Omission } from '../runner/omission.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import type { Campaign } from './campaign.ts';
 import { isTimedFault } from './reports/campaign-facts.ts';
 
@@ -13,7 +13,7 @@ export function ineffectiveFaultsOf({ ineffectiveFaults = [], plan, verdict }: C
   return ineffectiveFaults.filter((name) => !listed.includes(name) && !isTimedFault(name, plan));
 }
 
-export function ineffectiveOmissions(faults: readonly string[]): readonly Omission[] {
+export function ineffectiveOmissions(faults: readonly string[]): readonly UncheckedItem[] {
   if (faults.length === 0) return [];
-  return [{ level: 'warning', kind: 'other', name: `fuzzing with ${list(faults)}`, why: neverTookEffect }];
+  return [unchecked({ level: 'warning', name: `fuzzing with ${list(faults)}`, why: neverTookEffect })];
 }

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import type { Omission } from '../runner/omission.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import type { PlannedTrial } from './fuzz-target.ts';
 
 export const missedOpeningShape = v.object({
@@ -46,32 +46,29 @@ export function mergeMissedOpenings(missed: readonly MissedOpening[]): MissedOpe
 }
 
 /** For the list of what was not checked. It does not change a verdict. */
-export function openingOmissions(missed: MissedOpening | undefined): readonly Omission[] {
+export function openingOmissions(missed: MissedOpening | undefined): readonly UncheckedItem[] {
   if (missed === undefined) return [];
   const { neededMs } = missed;
   const time = neededMs < 60_000 ? `${neededMs / 1_000}s` : `${neededMs / 60_000}m`;
   return [
-    {
+    unchecked({
       level: 'warning',
-      kind: 'other',
       name: `the opening's ${list(missed.parts.map((part) => `"${part}"`))}`,
       why: `the campaign's time was up; --for ${time} would cover the opening, or --fuzz ${time} in a gate`,
-    },
+    }),
   ];
 }
 
-export function skippedOpening(seed: number): Omission {
-  return {
+export function skippedOpening(seed: number): UncheckedItem {
+  return unchecked({
     level: 'detail',
-    kind: 'other',
     name: 'the opening',
     why: `a single seed runs only its own trial; use a range, such as --seeds ${seed}..${seed + 9}`,
-  };
+  });
 }
 
-export const noRandomTrials: Omission = {
+export const noRandomTrials: UncheckedItem = unchecked({
   level: 'warning',
-  kind: 'other',
   name: 'random trials',
   why: 'the scripted trials used all of the time; raise --for, or --fuzz in a gate',
-};
+});

@@ -1,6 +1,8 @@
 // Runs a fuzz campaign into its directory, for `faultline fuzz` and for a gate.
 
 import { textsAt } from '../../../checkers/remark.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
+import { omissionRemarks } from '../../../reports/model/verdict/unchecked-items.ts';
 import { safeLine } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -8,7 +10,6 @@ import { noteViolation } from '../../core/process/exit-guard.ts';
 import { neverValidWarning } from '../../plan/never-valid.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { acceptanceOf, isAbout, today } from '../runner/expected-violations.ts';
-import { type Omission, omissionRemarks } from '../runner/omission.ts';
 import type { ExpectedViolation } from '../runner/policy.ts';
 import { type Campaign, trialCounts } from './campaign.ts';
 import { CampaignClock, type Standing } from './campaign-clock.ts';
@@ -204,10 +205,14 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
 }
 
 /** The seeds that were asked for, and that the campaign did not get to. */
-function lostSeeds({ lastSeed, timeLimitMs }: FuzzPlan, seed: number, maxMs: number): readonly Omission[] {
+function lostSeeds(
+  { lastSeed, timeLimitMs }: FuzzPlan,
+  seed: number,
+  maxMs: number,
+): readonly UncheckedItem[] {
   if (lastSeed === Infinity) return [];
   const why = maxMs < timeLimitMs ? '--budget ended the campaign' : "the campaign's time was up";
-  return [{ level: 'warning', kind: 'other', name: `fuzzing the seeds ${seed}..${lastSeed}`, why }];
+  return [unchecked({ level: 'warning', name: `fuzzing the seeds ${seed}..${lastSeed}`, why })];
 }
 
 function spaceText(target: FuzzTarget): string {

@@ -1,12 +1,10 @@
 // Sums trials up to the totals of a campaign: findings by signature, trials without a verdict by reason, and what was
 // exercised.
 
-import { addUp, type Checklist, type ChecklistItem } from '../../../checkers/checklist.ts';
 import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts';
 import { eventKey } from '../../../checkers/excused-event.ts';
+import { addUp, type Item, isOnChecklist } from '../../../checkers/items.ts';
 import { defined } from '../../core/defined.ts';
-import { withoutCheckedFailover } from '../../verdict/checks/judge-failover.ts';
-import { withoutReadSettings } from '../../verdict/notes/unused-settings.ts';
 import {
   type Campaign,
   type CampaignFinding,
@@ -15,7 +13,6 @@ import {
   examplesOf,
   type MissingVerdict,
 } from './campaign.ts';
-import { withoutCheckedRules } from './raft-omissions.ts';
 import { contributionOf, type MissingTrialVerdict, missingVerdict } from './trial-checklist.ts';
 import { type CampaignPlan, type TrialLine, type TrialViolation, violationsOf } from './trial-line.ts';
 
@@ -32,7 +29,7 @@ type Totals = Pick<
   | 'excused'
   | 'exercised'
   | 'extent'
-> & { readonly shown: Checklist };
+> & { readonly shown: readonly Item[] };
 
 /** By dimension and name, whether the trial exercised it. The reports show every dimension that is listed here. */
 function exercisedBy(line: TrialLine): Record<string, readonly (readonly [string, boolean])[]> {
@@ -68,10 +65,10 @@ export class Tally {
   readonly #withoutVerdict = new Map<string, MissingVerdict>();
   readonly #excused = new Map<string, ExcusedTotal>();
   readonly #exercised = new Map<string, Map<string, number>>();
-  #shown: Checklist = [];
+  #shown: readonly Item[] = [];
   #extent = sumOfExtents([]);
   /** The runs that open items of the checklist point to. */
-  readonly #citedRuns = new WeakMap<ChecklistItem, string>();
+  readonly #citedRuns = new WeakMap<Item, string>();
 
   /** Whether the trial would be the first or the shortest of a finding, its first with some setting, or the first with an excused event or with something left open for its reason. */
   isExample(line: TrialLine): boolean {
@@ -89,7 +86,7 @@ export class Tally {
 
   #opensItem(line: TrialLine): boolean {
     const added = contributionOf(line);
-    return addUp([...this.#shown, ...added]).some((item) => added.includes(item));
+    return addUp([...this.#shown, ...added]).some((item) => isOnChecklist(item) && added.includes(item));
   }
 
   /** The runs that the campaign's directory must keep. */
@@ -147,20 +144,14 @@ export class Tally {
           (a.firstMs ?? 0) - (b.firstMs ?? 0),
       ),
       withoutVerdict: [...this.#withoutVerdict.values()].sort((a, b) => b.trials - a.trials),
-      excused: withoutCheckedFailover(
-        withoutCheckedRules(
-          withoutReadSettings([...this.#excused.values()], ({ trials }) => trials < this.#counts.validTrials),
-          this.#shown,
-        ),
-        this.#shown,
-      ).toSorted((a, b) => b.trials - a.trials),
+      excused: [...this.#excused.values()].toSorted((a, b) => b.trials - a.trials),
       exercised: Object.fromEntries(dimensions.filter(([, counts]) => Object.keys(counts).length > 0)),
     };
   }
 
   #addToChecklist(line: TrialLine): void {
     const added = contributionOf(line);
-    this.#shown = addUp([...this.#shown, ...added]);
+    this.#shown = addUp([...this.#shown, ...added, ...(line.omissions ?? [])]);
     for (const item of added)
       if (item.status !== 'met' && line.run !== undefined) this.#citedRuns.set(item, line.run);
   }
@@ -201,7 +192,11 @@ export class Tally {
     const { faults = [], unusedFaults = [] } = line;
     const applied = faults.filter((fault) => !unusedFaults.includes(fault));
     const hasOtherFindings = violationsOf(line).some((other) => other.signature !== signature);
-    const example = { ...exampleOf(line, sentence), ...(hasOtherFindings && { hasOtherFindings }) };
+    const example = {
+      ...exampleOf(line, sentence),
+      ...defined({ missesDelete: violation.missesDelete }),
+      ...(hasOtherFindings && { hasOtherFindings }),
+    };
     const before = this.#findings.get(keyOf(violation));
     const settings = [
       ...(before?.settings ?? []).map((each) =>

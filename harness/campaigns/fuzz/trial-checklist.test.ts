@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { type ChecklistItem, met, notShown, violated } from '../../../checkers/checklist.ts';
+import { excused } from '../../../checkers/excused-event.ts';
 import { recoveryGoal } from '../../../checkers/faults/liveness.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
@@ -78,13 +79,14 @@ it('a check that one trial violated is violated in the campaign', () => {
 });
 
 it('adds up each distinct excused event, and keeps a run of it', () => {
-  const event = {
+  const event = excused({
+    level: 'detail',
     excuse: 'service-down',
     signature: 'app exited',
     sentence: 'app-1 exited',
     reason: 'why',
     count: 2,
-  };
+  });
   const trial = (seed: number) => validTrial(seed, { excused: [event], run: `runs/seed-${seed}` });
   const tally = new Tally();
   expect(tally.isExample(trial(1))).toBe(true);

@@ -59,7 +59,7 @@ export const trialLineShape = v.object({
   finding: optional(findingShape),
   /** One for each signature. */
   violations: optional(v.pipe(v.array(trialViolationShape), v.readonly())),
-  ...v.pick(outcomeShape, ['checklist', 'excused', 'log', 'image']).entries,
+  ...v.pick(outcomeShape, ['checklist', 'excused', 'omissions', 'log', 'image']).entries,
   /** Why the trial has no verdict. */
   note: optional(v.string()),
   /** Equal, but for its numbers, in trials that have no verdict for the same reason. Defaults to `note`. */

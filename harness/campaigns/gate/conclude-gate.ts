@@ -8,15 +8,16 @@ import {
   notShown,
 } from '../../../checkers/checklist.ts';
 import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts';
-import { distinctEvents } from '../../../checkers/excused-event.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
+import { addUp } from '../../../checkers/items.ts';
 import { plural } from '../../../checkers/plural.ts';
+import type { UncheckedItem } from '../../../checkers/unchecked-item.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
+import { omissionsText } from '../../../reports/model/verdict/unchecked-items.ts';
 import { verdictSentence } from '../../verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
 import { hasSignature } from '../runner/attempt.ts';
 import { acceptanceNote, isAbout } from '../runner/expected-violations.ts';
-import { type Omission, omissionsText } from '../runner/omission.ts';
 import type { ExpectedViolation } from '../runner/policy.ts';
 import { blockedClause, withBlockedReason } from './blocked-text.ts';
 import type { Gate, TestCase } from './gate.ts';
@@ -44,7 +45,7 @@ export interface GateVerdict {
   readonly campaign?: Campaign;
   /** Policy requirements that the gate did not cover. */
   readonly missing: readonly string[];
-  readonly omissions: readonly Omission[];
+  readonly omissions: readonly UncheckedItem[];
   /** The ISO date on which it was concluded. */
   readonly today: string;
   /** Observations that do not change the verdict, such as an unexpected pass. */
@@ -96,7 +97,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     gate,
     conclusion,
     checklist,
-    excused: distinctEvents(bySystem.flatMap(({ excused }) => excused)),
+    excused: addUp(bySystem.flatMap(({ excused }) => excused)),
     ...(part !== undefined && { part }),
     sentence: withBlockedReason(sentence, blockedBy),
     reason: withBlockedReason(reason, blockedBy),

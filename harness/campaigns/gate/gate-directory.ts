@@ -13,8 +13,8 @@ import { campaignShape } from '../fuzz/campaign.ts';
 import { campaignKind, runsOfFindings } from '../fuzz/campaign-directory.ts';
 import { findingPictures, type RunDetails, wrongResultsOf } from '../fuzz/reports/finding-pictures.ts';
 import { attemptShape, isWrongResult, signatureOf } from '../runner/attempt.ts';
+import { omissionsShape } from '../runner/checklist-shape.ts';
 import { readCauses } from '../runner/found-causes.ts';
-import { omissionShape } from '../runner/omission.ts';
 import { type Gate, gateFormat } from './gate.ts';
 import { newViolationOf, testOutcome } from './test-outcome.ts';
 
@@ -33,7 +33,7 @@ const gateSchema = v.looseObject({
   fuzz: v.exactOptional(v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]))),
   campaign: v.exactOptional(campaignShape),
   notes: v.exactOptional(texts),
-  omissions: v.exactOptional(v.array(omissionShape)),
+  omissions: v.exactOptional(omissionsShape),
   blockedBy: v.exactOptional(v.string()),
   commits: v.exactOptional(texts),
   cells: v.array(

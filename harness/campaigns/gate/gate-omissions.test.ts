@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { unusedSettings } from '../../verdict/notes/unused-settings.ts';
+import { unchecked } from '../../../checkers/unchecked-item.ts';
+import { sorted } from '../../verdict/checks/outcome.fixture.ts';
+import { checkSettings } from '../../verdict/notes/unused-settings.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from '../fuzz/campaign.fixture.ts';
 import { missedOpeningShape } from '../fuzz/missed-opening.ts';
 import { campaignDocument } from '../fuzz/reports/campaign-document.ts';
@@ -100,7 +102,7 @@ it.each([gateText, gateSummary, gateJunit, gatePage])(
   'every format says what the gate left out (%#)',
   (format) => {
     const omissions = [
-      { level: 'warning', kind: 'other', name: 'your own system', why: 'no adapter is configured' },
+      unchecked({ level: 'warning', name: 'your own system', why: 'no adapter is configured' }),
     ] as const;
     const verdict = concludeGate(gateOf([[testCase('a'), valid]], { omissions }), '2026-01-02');
     expect(format(verdict)).toContain('Not checked: your own system (no adapter is configured)');
@@ -108,7 +110,9 @@ it.each([gateText, gateSummary, gateJunit, gatePage])(
 );
 
 it('what the gate left out is a skipped case in JUnit', () => {
-  const omissions = [{ level: 'warning', kind: 'fault', name: 'power', why: 'it needs <root>' }] as const;
+  const omissions = [
+    unchecked({ level: 'warning', kind: 'fault', name: 'power', why: 'it needs <root>' }),
+  ] as const;
   const xml = gateJunit(concludeGate(gateOf([[testCase('a'), valid]], { omissions }), '2026-01-02'));
   expect(xml).toMatch(/<testsuites name="faultline" tests="2" failures="0" errors="0"/);
   expect(xml).toMatch(
@@ -133,11 +137,11 @@ it("the page counts the simulator's timed faults, and only it has the unmeasured
 });
 
 it('lists a setting unless a test that was given it has read it', () => {
-  const words = ['test', 'register', '--settings', 'size=1'];
-  const excused = unusedSettings({ unreadSettings: ['size'], isPartial: false });
-  const unread = [testCase('a', { words }), { ...valid, excused }] as const;
+  const { omissions } = sorted(checkSettings({ unreadSettings: ['size'], isPartial: false }));
+  const { checklist } = sorted(checkSettings({ readSettings: ['size'], isPartial: false }));
+  const unread = [testCase('a'), { ...valid, omissions }] as const;
   expect(notChecked(gateOf([unread, [testCase('b'), valid]]))).toEqual([expect.stringContaining("'size'")]);
-  expect(notChecked(gateOf([unread, [testCase('b', { words }), valid]]))).toEqual([]);
+  expect(notChecked(gateOf([unread, [testCase('b'), { ...valid, checklist }]]))).toEqual([]);
 });
 
 it.each([
@@ -146,7 +150,7 @@ it.each([
   ['warning', 'violation', false],
   ['detail', 'valid', false],
 ] as const)('a gap that is a %s stands beside the verdict %s: %s', (level, conclusion, isShown) => {
-  const omissions = [{ level, kind: 'other', name: 'zebras', why: 'none came' }] as const;
+  const omissions = [unchecked({ level, name: 'zebras', why: 'none came' })] as const;
   const verdict = concludeGate(gateOf([[testCase('a'), attempt(conclusion)]], { omissions }), '2026-01-02');
   const [banner = '', sections = ''] = gatePage(verdict).split('</header>');
   for (const text of [gateText(verdict), gateSummary(verdict), banner])

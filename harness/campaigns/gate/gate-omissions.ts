@@ -1,13 +1,13 @@
 // Everything that a gate was asked to test and did not, for its closing list.
 
+import { addUp } from '../../../checkers/items.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
-import { gapsInRuns } from '../fuzz/gaps-in-runs.ts';
 import { ineffectiveFaultsOf, ineffectiveOmissions, neverTookEffect } from '../fuzz/ineffective-faults.ts';
 import { openingOmissions } from '../fuzz/missed-opening.ts';
 import { registerOmissions } from '../fuzz/register-omissions.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
-import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
 import type { TestOutcome } from './test-outcome.ts';
 import type { TestedSystem } from './tested-systems.ts';
@@ -18,12 +18,11 @@ export function omissionsOf(
   gate: Gate,
   tests: readonly TestOutcome[],
   systems: readonly TestedSystem[],
-): readonly Omission[] {
+): readonly UncheckedItem[] {
   const left = tests.filter(({ state }) => state === 'not-run').map(({ testCase }) => testCase);
-  return distinctOmissions([
+  return addUp([
     ...systems.flatMap(unexercised),
     ...(gate.omissions ?? []),
-    ...(gate.campaign?.omissions ?? []),
     ...openingOmissions(gate.campaign?.missedOpening),
     // If no test ran, the gate is unknown.
     ...(left.length === tests.length ? [] : skippedTests(gate, left)),
@@ -31,14 +30,13 @@ export function omissionsOf(
   ]);
 }
 
-function gapsOfSystem({ label, tests, campaign, excused }: TestedSystem): readonly Omission[] {
-  const items = [...tests.flatMap(({ checklist }) => checklist), ...(campaign?.verdict.checklist ?? [])];
-  const gaps = [...gapsInRuns(excused, items), ...(campaign === undefined ? registerGaps(tests) : [])];
+function gapsOfSystem({ label, tests, campaign, omissions }: TestedSystem): readonly UncheckedItem[] {
+  const gaps = [...omissions, ...(campaign === undefined ? registerGaps(tests) : [])];
   return gaps.map((gap) => ({ ...gap, name: gap.name + label }));
 }
 
 /** A campaign lists its own. */
-function registerGaps(tests: readonly TestOutcome[]): readonly Omission[] {
+function registerGaps(tests: readonly TestOutcome[]): readonly UncheckedItem[] {
   const additions = tests.flatMap(
     ({ testCase }) => (testCase.workload === 'register' && testCase.additions) || [],
   );
@@ -54,7 +52,7 @@ export function testWarnings(tests: readonly TestCase[]): readonly string[] {
   return [...new Set(tests.flatMap(({ warnings = [] }) => warnings))];
 }
 
-function skippedTests({ ended }: Gate, left: readonly TestCase[]): readonly Omission[] {
+function skippedTests({ ended }: Gate, left: readonly TestCase[]): readonly UncheckedItem[] {
   if (left.length === 0 || (ended !== 'budget' && ended !== 'failure')) return [];
   const names = [
     ...left.slice(0, maxNamedTests).map(({ name }) => name),
@@ -63,11 +61,11 @@ function skippedTests({ ended }: Gate, left: readonly TestCase[]): readonly Omis
   const why = `skipped by ${ended === 'budget' ? '--budget' : '--until-failure'}: ${names.join(', ')}`;
   // The runs of a saved finding are one test, which may have had some of them.
   const noun = left.some(({ finding }) => finding !== undefined) ? 'more run' : 'more test';
-  return [{ level: 'warning', kind: 'other', name: plural(left.length, noun), why }];
+  return [unchecked({ level: 'warning', name: plural(left.length, noun), why })];
 }
 
 /** What the campaign could draw, and neither it nor a test exercised, and the faults that it tried in vain. What the user has named is on its checklist instead. */
-function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
+function unexercised({ campaign, tests }: TestedSystem): readonly UncheckedItem[] {
   if (campaign === undefined || decidedTrials(campaign) === 0) return [];
   const { plan, verdict } = campaign;
   const ineffective = ineffectiveFaultsOf(campaign);
@@ -83,10 +81,10 @@ function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
     exercisedNames(campaign, `${kind}s`, false)
       .filter((name) => !tested[kind].includes(name) && !isListed(kind, name))
       .map(
-        (name): Omission =>
+        (name): UncheckedItem =>
           kind === 'fault' && ineffective.includes(name)
-            ? { level: 'warning', kind, name, why: neverTookEffect }
-            : { level: 'detail', kind, name, why: 'not covered by this search' },
+            ? unchecked({ level: 'warning', kind, name, why: neverTookEffect })
+            : unchecked({ level: 'detail', kind, name, why: 'not covered by this search' }),
       ),
   );
   const timed = omitted.filter(({ kind, name }) => kind === 'fault' && isTimedFault(name, plan));
@@ -98,7 +96,7 @@ function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
     ...omitted.filter((each) => !timed.includes(each)),
     ...ineffectiveOmissions(ineffective.filter((name) => tested.fault.includes(name))),
     ...counts.map(
-      (count): Omission => ({ level: 'detail', kind: 'other', name: count, why: 'no trial had them' }),
+      (count): UncheckedItem => unchecked({ level: 'detail', name: count, why: 'no trial had them' }),
     ),
   ];
 }

@@ -2,6 +2,7 @@
 
 import type { Conclusion } from '../../../checkers/checklist.ts';
 import type { Extent } from '../../../checkers/coverage/extent.ts';
+import type { UncheckedItem } from '../../../checkers/unchecked-item.ts';
 import type { StatusRow } from '../../../reports/html/status-list.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import type { VerdictSentence } from '../../api/run.ts';
@@ -10,7 +11,6 @@ import type { Upgrade } from '../../facts/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { FuzzFlags } from '../fuzz/fuzz-options.ts';
 import type { Attempt } from '../runner/attempt.ts';
-import type { Omission } from '../runner/omission.ts';
 import type { Policy } from '../runner/policy.ts';
 import type { Shard } from '../runner/shard.ts';
 import type { Reproduction } from './findings/tries.ts';
@@ -39,7 +39,7 @@ export interface Gate {
   /** How the plan was adapted to this machine. */
   readonly notes?: readonly string[];
   /** What planning left out. */
-  readonly omissions?: readonly Omission[];
+  readonly omissions?: readonly UncheckedItem[];
   /** Why the gate did not start: it asks for the simulator, and there is none. */
   readonly blockedBy?: string;
   /** Why some tests have no result. Absent while the gate is running, or if every test has one. */
@@ -48,6 +48,8 @@ export interface Gate {
   readonly verdict?: VerdictSentence & {
     readonly conclusion: Conclusion;
     readonly excused?: readonly ListedEvent[];
+    /** Also those of its tests and its campaign. */
+    readonly omissions?: readonly UncheckedItem[];
     readonly extent?: Extent;
     readonly guarantees?: readonly Pick<StatusRow, 'name' | 'status' | 'detail' | 'evidence'>[];
   };

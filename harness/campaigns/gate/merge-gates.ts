@@ -3,11 +3,11 @@
 import type { Dirent } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { addUp } from '../../../checkers/items.ts';
 import { copyDirectory } from '../../core/copy-directory.ts';
 import { UsageError } from '../../core/errors.ts';
 import { readMany } from '../../core/read-many.ts';
 import { campaignFile, campaignKind } from '../fuzz/campaign-directory.ts';
-import { distinctOmissions } from '../runner/omission.ts';
 import { type Gate, gateFormat } from './gate.ts';
 import { gateFile, readGate } from './gate-directory.ts';
 
@@ -67,7 +67,7 @@ export function mergedGate(gates: readonly (readonly [directory: string, gate: G
   const ended = (['interrupted', 'failure', 'budget'] as const).find((each) => endings.has(each));
   const isKilled = gates.some(([, gate]) => gate.verdict === undefined && gate.ended === undefined);
   const notes = [...new Set(gates.flatMap(([, gate]) => gate.notes ?? []))];
-  const omissions = distinctOmissions(gates.flatMap(([, gate]) => gate.omissions ?? []));
+  const omissions = addUp(gates.flatMap(([, gate]) => gate.omissions ?? []));
   const commits = [...new Set(gates.flatMap(([, gate]) => gate.commits ?? []))];
   return {
     format: gateFormat,

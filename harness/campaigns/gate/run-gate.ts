@@ -123,11 +123,11 @@ export async function finishGate(gate: Gate, directory: string): Promise<GateVer
 /** Synchronous, so that it also works after a second signal. */
 function closeGate(gate: Gate, directory: string, details?: RunDetails): GateVerdict {
   const verdict = concludeGate(gate, today());
-  const { conclusion, sentence, reason, excused, extent } = verdict;
+  const { conclusion, sentence, reason, excused, omissions, extent } = verdict;
   const guarantees = guaranteesOf(verdict).map(({ isCoverage: _isCoverage, places: _places, ...row }) => row);
   writeGate(directory, {
     ...gate,
-    verdict: { conclusion, sentence, reason, excused, ...defined({ extent }), guarantees },
+    verdict: { conclusion, sentence, reason, excused, omissions, ...defined({ extent }), guarantees },
   });
   writeDocument(gateDocument(verdict, directory, details));
   return verdict;

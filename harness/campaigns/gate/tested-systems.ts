@@ -1,19 +1,16 @@
 // A gate's results by system. What one system has shown says nothing about another.
 
 import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts';
-import { distinctEvents } from '../../../checkers/excused-event.ts';
+import { addUp, type Item, itemsOf, listsOf } from '../../../checkers/items.ts';
+import type { UncheckedItem } from '../../../checkers/unchecked-item.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import { defined } from '../../core/defined.ts';
-import { withoutCheckedFailover } from '../../verdict/checks/judge-failover.ts';
-import { unshownReplication } from '../../verdict/excuses/listed-excuses.ts';
-import { withoutReadSettings } from '../../verdict/notes/unused-settings.ts';
 import { type Campaign, excusedOf } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
-import { withoutCheckedRules } from '../fuzz/raft-omissions.ts';
+import { raftOmissions } from '../fuzz/raft-omissions.ts';
 import { systemText } from '../fuzz/reports/breakage.ts';
 import type { Attempt } from '../runner/attempt.ts';
 import type { Gate } from './gate.ts';
-import { hasReadSetting } from './read-settings.ts';
 import { hasVerdict, type TestOutcome } from './test-outcome.ts';
 
 export interface TestedSystem {
@@ -24,6 +21,8 @@ export interface TestedSystem {
   readonly campaign: Campaign | undefined;
   /** The excused events of all its attempts and trials. */
   readonly excused: readonly ListedEvent[];
+  /** What those and its campaign have left unchecked. */
+  readonly omissions: readonly UncheckedItem[];
   /** The sum over its runs with a verdict. Undefined if one of them has none. */
   readonly extent: Extent | undefined;
 }
@@ -35,14 +34,14 @@ export function testedSystems(allTests: readonly TestOutcome[], gate: Gate): rea
     const campaign = gate.campaign?.plan.system === name ? gate.campaign : undefined;
     const attempts = tests.flatMap(({ testCase }) => gate.results[testCase.name]?.attempts ?? []);
     const extents = tests.filter(hasVerdict).map(({ attempt }) => attempt?.extent);
+    const { checklist, excused = [], omissions = [] } = listsOf(addUp(itemsOfRuns(attempts, campaign)));
     return {
       name,
       label: names.length > 1 ? ` (${systemText(name)})` : '',
       tests,
       campaign,
-      excused: withoutReadSettings(excusedIn(attempts, campaign), (event) =>
-        hasReadSetting(tests, campaign, event),
-      ),
+      excused,
+      omissions: [...omissions.map((gap) => withScope(gap, attempts)), ...raftOmissions(checklist)],
       extent: sumOfExtents(campaign === undefined ? extents : [...extents, campaign.extent]),
     };
   });
@@ -56,24 +55,24 @@ function systemNames(tests: readonly TestOutcome[], { campaign, fuzz }: Gate): r
   ];
 }
 
-function excusedIn(attempts: readonly Attempt[], campaign: Campaign | undefined): readonly ListedEvent[] {
-  const events = distinctEvents([
-    ...attempts.flatMap(({ excused = [], folder }) =>
-      excused.map((event) => ({ ...event, ...defined({ run: folder }) })),
-    ),
-    ...(campaign === undefined ? [] : excusedOf(campaign, `${campaignKind}/`)),
-  ]);
-  const items = [...attempts, campaign?.verdict].flatMap((each) => each?.checklist ?? []);
-  return withoutCheckedFailover(withoutCheckedRules(events, items), items).map((event) =>
-    event.excuse === unshownReplication.id && attempts.some(mayShowReplication)
-      ? { ...event, signature: `${event.signature} in some runs` }
-      : event,
+function itemsOfRuns(attempts: readonly Attempt[], campaign: Campaign | undefined): readonly Item[] {
+  const ofTests = attempts.flatMap(({ checklist, excused = [], omissions, folder }) =>
+    itemsOf({
+      checklist,
+      omissions,
+      excused: excused.map((event) => ({ ...event, ...defined({ run: folder }) })),
+    }),
   );
+  if (campaign === undefined) return ofTests;
+  const { verdict, omissions = [] } = campaign;
+  return [...ofTests, ...verdict.checklist, ...excusedOf(campaign, `${campaignKind}/`), ...omissions];
 }
 
-function mayShowReplication({ conclusion, extent, excused = [] }: Attempt): boolean {
-  const hasReplicas = extent?.nodes.some((count) => count > 1) === true;
-  return (
-    conclusion === 'valid' && hasReplicas && !excused.some(({ excuse }) => excuse === unshownReplication.id)
-  );
+/** The headline must not deny what a valid test of several nodes may have shown. */
+function withScope(gap: UncheckedItem, attempts: readonly Attempt[]): UncheckedItem {
+  const mayShowIt = ({ conclusion, extent, omissions = [] }: Attempt): boolean =>
+    conclusion === 'valid' &&
+    extent?.nodes.some((count) => count > 1) === true &&
+    omissions.every(({ name }) => name !== gap.name);
+  return gap.isInHeadline && attempts.some(mayShowIt) ? { ...gap, name: `${gap.name} in some runs` } : gap;
 }

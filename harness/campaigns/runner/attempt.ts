@@ -1,20 +1,19 @@
 // The outcome of a run, and the names of its violations.
 
 import * as v from 'valibot';
-import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
+import type { CheckResult } from '../../../checkers/checker.ts';
 import { countsAgainstStore } from '../../../checkers/checklist.ts';
-import type { WatchEvidence } from '../../../checkers/counterexample.ts';
+import type { Counterexample, WatchEvidence } from '../../../checkers/counterexample.ts';
+import { type ItemLists, itemsOf, listsOf, type SomeItemLists } from '../../../checkers/items.ts';
+import { missesDelete } from '../../../checkers/linearizability/explain/deleted-key.ts';
+import { withClauses } from '../../../checkers/wording.ts';
 import { defined } from '../../core/defined.ts';
 import { conclusions } from '../../core/exit-codes.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import {
-  counterexampleName,
-  customSignature,
-  namesWrongResult,
-  signatureIn,
-} from '../../verdict/signatures.ts';
+import { namesWrongResult, signatureIn } from '../../verdict/signatures.ts';
 import { verdictSentence } from '../../verdict/verdict-sentence.ts';
-import { checklistShape, excusedShape, extentShape } from './checklist-shape.ts';
+import { type CheckedPart, findViolations } from '../../verdict/violations.ts';
+import { checklistShape, excusedShape, extentShape, omissionsShape } from './checklist-shape.ts';
 import { failedNodeLog, nodeLogShape } from './failed-node-log.ts';
 
 const optional = v.exactOptional;
@@ -31,6 +30,8 @@ export const violationShape = v.object({
   ),
   /** For data that is only missing: the shape of its loss. */
   suspectedLoss: optional(v.string()),
+  /** A deleted key came back. */
+  missesDelete: optional(v.literal(true)),
   /** For a call that was applied twice: the shapes that it would have otherwise. */
   symptoms: optional(v.pipe(v.array(v.string()), v.readonly())),
   sentence: v.string(),
@@ -46,6 +47,8 @@ export const outcomeShape = v.object({
   checklist: optional(checklistShape),
   /** What went wrong without being a violation. */
   excused: optional(excusedShape),
+  /** What was not checked. */
+  omissions: optional(omissionsShape),
   /** What to change for a definite verdict. */
   advice: optional(v.string()),
   /** Of the node that made it a harness failure. */
@@ -77,25 +80,16 @@ export type Attempt = Readonly<v.InferOutput<typeof attemptShape>>;
 export type Violation = Readonly<v.InferOutput<typeof violationShape>>;
 export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'suspectedLoss' | 'symptoms'>;
 
-interface CheckedPart {
-  readonly validity?: Validity;
-  readonly summary?: string;
-  readonly violations?: readonly NamedViolation[];
-  readonly counterexamples?: readonly (Violation & {
-    readonly evidence?: {
-      readonly kind?: string;
-      readonly anomaly?: string;
-      readonly watch?: WatchEvidence;
-    };
-  })[];
-  readonly parts?: Readonly<Record<string, CheckedPart>>;
+export function outcomeOf(run: Pick<TestRun, 'verdict' | 'result' | 'problems' | 'versions'>): RunOutcome {
+  const { conclusion, sentence, reason, advice: [advice] = [] } = run.verdict;
+  const log = conclusion === 'harness-failure' ? failedNodeLog(run.problems) : undefined;
+  const more = defined({ reason, advice, log, image: testedImage(run.versions) });
+  return { conclusion, sentence, violations: violationsOf(run.result), ...sharedItems(run.verdict), ...more };
 }
 
-export function outcomeOf(run: Pick<TestRun, 'verdict' | 'result' | 'problems' | 'versions'>): RunOutcome {
-  const { conclusion, sentence, reason, checklist, excused, advice: [advice] = [] } = run.verdict;
-  const log = conclusion === 'harness-failure' ? failedNodeLog(run.problems) : undefined;
-  const more = defined({ reason, checklist, excused, advice, log, image: testedImage(run.versions) });
-  return { conclusion, sentence, violations: violationsOf(run.result), ...more };
+/** The items of a run that a campaign or a gate adds up. */
+export function sharedItems(lists: SomeItemLists): ItemLists {
+  return listsOf(itemsOf(lists).filter((item) => item.status !== 'unchecked' || item.isOfOneRun !== true));
 }
 
 /** `folder` is the run directory, relative to the campaign's directory. */
@@ -169,27 +163,19 @@ export function reproducesKinds({ conclusion, violations }: RunOutcome, kinds: r
 
 /** The violations of a check with no operations to show, such as the crash check, have the check's name as their kind. */
 export function violationsOf(
-  { validity, summary = '', violations = [], counterexamples = [], parts = {} }: CheckedPart,
+  result: CheckedPart<Counterexample> & Pick<CheckResult, 'context'>,
   name = 'other',
 ): readonly Violation[] {
-  const found = [
-    ...counterexamples.map(({ key, shape, sentence, evidence, suspectedLoss, symptoms }) => {
-      const { shape: kind, signature } = counterexampleName({ shape, evidence });
-      const event = evidence?.watch && wrongEvent(evidence.watch);
-      return { ...defined({ key, shape: kind, signature, event, suspectedLoss, symptoms }), sentence };
-    }),
-    ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),
-  ];
-  if (found.length > 0 || validity !== 'invalid') return found;
-  if (violations.length === 0)
-    return [
-      { shape: name, ...(name === 'custom' && { signature: customSignature(summary) }), sentence: summary },
-    ];
-  return violations.map((each) => ({
-    shape: name,
-    signature: signatureIn(name, each.name),
-    sentence: each.sentence,
-  }));
+  return findViolations(result, name).map(({ check, rule, sentence, counterexample }) => {
+    const { key, evidence, suspectedLoss, symptoms } = counterexample ?? {};
+    const signature = rule === undefined ? undefined : signatureIn(check, rule);
+    const event = evidence && 'watch' in evidence ? wrongEvent(evidence.watch) : undefined;
+    return {
+      ...defined({ key, shape: check, signature, event, suspectedLoss, symptoms }),
+      ...(counterexample && missesDelete(counterexample) && { missesDelete: true }),
+      sentence: withClauses(sentence, result.context),
+    };
+  });
 }
 
 function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {

@@ -121,7 +121,7 @@ function runTable(rows: readonly Row[]): Html | undefined {
         directory === undefined ? name : html`<a href="${encodeURI(directory)}/report.html">${name}</a>`,
         badge(runLook(conclusion)),
         // The badge has the verdict.
-        prose(shortened(verdict.sentence.slice(sentenceParts(verdict).word.length), 600)),
+        prose(shortened(verdict.reason + sentenceParts(verdict).circumstances, 600)),
       ],
     ),
     { captioned: false, stacked: true },

@@ -1,8 +1,8 @@
 // Refuses a gate that was given nothing to test, and lists the tests that are empty.
 
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import type { Matrix } from '../../campaigns/gate/matrix.ts';
 import { isOwnCheckout, projectStore } from '../../campaigns/gate/project-store.ts';
-import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
 import { type GateArguments, givenTestFlags } from './gate-arguments.ts';
 
@@ -16,18 +16,17 @@ export async function refuseEmptyGate(args: GateArguments): Promise<void> {
 }
 
 /** A configuration may compute its lists, and an empty one leaves no combination to run. */
-export function emptyTests(matrices: readonly Matrix[]): readonly Omission[] {
-  return matrices.flatMap(({ test, workloads, axes }): Omission[] => {
+export function emptyTests(matrices: readonly Matrix[]): readonly UncheckedItem[] {
+  return matrices.flatMap(({ test, workloads, axes }): UncheckedItem[] => {
     const [flag] =
       Object.entries({ workload: workloads, ...axes }).find(([, values]) => values?.length === 0) ?? [];
     if (test === undefined || flag === undefined) return [];
     return [
-      {
+      unchecked({
         level: 'warning',
-        kind: 'other',
         name: `the test ${test}`,
         why: `its ${flag === 'env' ? 'environment' : flag} is an empty list`,
-      },
+      }),
     ];
   });
 }

@@ -1,6 +1,7 @@
 // The options of a gate's fuzz campaign: the `fuzz` entry of the configuration file, overridden by the gate's flags.
 
 import { resolve } from 'node:path';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { withOverrides } from '../../campaigns/fuzz/cluster-sizes.ts';
 import {
@@ -15,7 +16,6 @@ import type { GateConfig } from '../../campaigns/gate/gate-config.ts';
 import { parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { nodesOfTests } from '../../campaigns/gate/nodes-of-tests.ts';
 import { namesSystem } from '../../campaigns/gate/project-store.ts';
-import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
@@ -115,12 +115,12 @@ export function testOnlyFlags(args: GateArguments): readonly string[] {
 }
 
 /** The flags that the gate's campaign does not follow, and the environments in which it does not run. */
-export function unfollowedFlags(args: GateArguments): readonly Omission[] {
+export function unfollowedFlags(args: GateArguments): readonly UncheckedItem[] {
   const flags = testOnlyFlags(args).map((flag) => `--${flag}`);
   const chosen = fuzzEnvironmentOf(args);
   const others = chosen === undefined ? [] : separated(args.env ?? '').filter((name) => name !== chosen);
-  const omitted = (names: readonly string[], what: string, why: string): readonly Omission[] =>
-    names.length === 0 ? [] : [{ level: 'detail', kind: 'other', name: `fuzzing with ${what}`, why }];
+  const omitted = (names: readonly string[], what: string, why: string): readonly UncheckedItem[] =>
+    names.length === 0 ? [] : [unchecked({ level: 'detail', name: `fuzzing with ${what}`, why })];
   return [
     ...omitted(flags, flags.join(', '), 'fuzzing draws its own trials, so only the tests follow these flags'),
     ...omitted(

@@ -1,6 +1,7 @@
 // Decides what a gate does if there is no simulator. What the user has stated is never replaced. A campaign that only defaults to
 // the simulator runs in real time, and the gate names the faults that it loses.
 
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import { mainNodes } from '../../campaigns/fuzz/cluster-sizes.ts';
 import type { FuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { fuzzPlan } from '../../campaigns/fuzz/fuzz-plan.ts';
@@ -9,7 +10,6 @@ import { storeSearch } from '../../campaigns/fuzz/store/store-search.ts';
 import { testsOfFinding } from '../../campaigns/gate/findings/finding-tests.ts';
 import type { NamedFinding } from '../../campaigns/gate/findings/findings-directory.ts';
 import type { Gate, TestCase } from '../../campaigns/gate/gate.ts';
-import type { Omission } from '../../campaigns/runner/omission.ts';
 import { defined } from '../../core/defined.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -20,7 +20,7 @@ import { needsSimulator, type SimulatedStore, type Simulations } from '../contai
 
 type Planned = Pick<Gate, 'cells'> & {
   readonly fuzz: FuzzOptions | undefined;
-  readonly omissions?: readonly Omission[];
+  readonly omissions?: readonly UncheckedItem[];
 };
 
 const configOf = ({ words }: TestCase) =>
@@ -49,7 +49,7 @@ export async function inRealTime(
   const simulated = cells.filter(isSimulated);
   if (simulated.some(({ finding }) => finding === undefined)) return undefined;
   if (isFuzzSimulated(fuzz) && fuzz.environment !== undefined) return undefined;
-  const omissions: Omission[] = [];
+  const omissions: UncheckedItem[] = [];
   const moved: TestCase[] = [];
   try {
     for (const { finding, ...saved } of findings) {
@@ -62,13 +62,15 @@ export async function inRealTime(
       moved.push(
         ...(await testsOfFinding({ ...saved, finding: unmeasured }, defined({ environment, image }))),
       );
-      omissions.push({
-        level: 'warning',
-        kind: 'simulation',
-        name: `the finding ${saved.name}`,
-        why: whyOf(environment, reason),
-        isOfMachine: true,
-      });
+      omissions.push(
+        unchecked({
+          level: 'warning',
+          kind: 'simulation',
+          name: `the finding ${saved.name}`,
+          why: whyOf(environment, reason),
+          isOfMachine: true,
+        }),
+      );
     }
     const real = isFuzzSimulated(fuzz) ? await fuzzInRealTime(fuzz, reason) : undefined;
     return {
@@ -86,7 +88,7 @@ export async function inRealTime(
 async function fuzzInRealTime(
   given: FuzzOptions,
   reason: string,
-): Promise<{ readonly fuzz: FuzzOptions; readonly omissions: readonly Omission[] }> {
+): Promise<{ readonly fuzz: FuzzOptions; readonly omissions: readonly UncheckedItem[] }> {
   const environment = await realEnvironmentOf(given);
   const fuzz = defined({ ...given, environment, trialCpu: undefined });
   const faultsIn = async (name: string) =>
@@ -94,19 +96,21 @@ async function fuzzInRealTime(
   const [wanted, possible] = [await faultsIn(fuzzPlan(given).environment), await faultsIn(environment)];
   const lost = wanted.filter((fault) => !possible.includes(fault));
   const common = { level: 'warning', why: whyOf(environment, reason), isOfMachine: true } as const;
-  const faults = lost.map((name): Omission => ({ kind: 'fault', name, ...common }));
-  const limit: readonly Omission[] =
+  const faults = lost.map((name): UncheckedItem => unchecked({ kind: 'fault', name, ...common }));
+  const limit: readonly UncheckedItem[] =
     given.trialCpu === undefined
       ? []
       : [
-          {
+          unchecked({
             level: 'detail',
-            kind: 'other',
             name: 'fuzzing with --trial-cpu',
             why: 'it limits only simulated trials',
-          },
+          }),
         ];
-  return { fuzz, omissions: [...faults, { kind: 'simulation', name: 'fuzzing', ...common }, ...limit] };
+  return {
+    fuzz,
+    omissions: [...faults, unchecked({ kind: 'simulation', name: 'fuzzing', ...common }), ...limit],
+  };
 }
 
 function whyOf(environment: string, reason: string): string {

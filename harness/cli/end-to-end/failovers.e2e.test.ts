@@ -35,7 +35,7 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
     expect(stdout.match(/.*\n.*failover \(.*/g)).toEqual([
       'Warnings:\n  - Not checked: failover (no new leader acknowledged a write while n1 was cut off for 2.0 s; if no node ever takes over, set `fixedPrimary: true` in the adapter; if a failover takes longer, raise --failover-timeout)',
     ]);
-    expect(stdout).toContain('n2 and n3 never served a client');
+    expect(stdout).toContain('what n2 and n3 hold (they never served a client)');
     expect(exitCode).toBe(exitCodes.valid);
   });
 

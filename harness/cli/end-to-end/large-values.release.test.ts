@@ -50,22 +50,22 @@ describe.skipIf(!canSimulate)('large values', { timeout: 300_000 }, () => {
     const verdict = await test('refuses', `${flags} --without size-search`);
     expect(verdict.sentence).toMatch(/^VALID/);
     expect(itemOf(verdict)).toBeUndefined();
-    const event = verdict.excused?.find(({ signature }) => signature === 'large values');
-    expect(event?.reason).toMatch(/accepted no value of 400 KiB.*too large/);
+    const gap = verdict.omissions?.find(({ name }) => name === 'large values');
+    expect(gap?.why).toMatch(/accepted no value of 400 KiB.*too large/);
   });
 
   it('get smaller until the store accepts them', async () => {
     const verdict = await test('refuses', flags);
     expect(verdict.sentence).toMatch(/^VALID/);
     expect(itemOf(verdict)).toMatchObject({ status: 'met', evidence: { count: 86 } });
-    const event = verdict.excused?.find(({ signature }) => signature === 'values over 64 KiB');
-    expect(event?.reason).toMatch(/none of 128 KiB.*set maxValueBytes to 65536.*too large/);
+    const gap = verdict.omissions?.find(({ name }) => name === 'values over 64 KiB');
+    expect(gap?.why).toMatch(/none of 128 KiB.*set maxValueBytes to 65536.*too large/);
   });
 
   it('are not checked if their reads fail, whose error is given', async () => {
-    const { excused } = await test('hides', flags);
-    const event = excused?.find(({ signature }) => signature === 'large values');
-    expect(event?.reason).toMatch(/^none was read back intact.*unreadable/);
+    const { omissions } = await test('hides', flags);
+    const gap = omissions?.find(({ name }) => name === 'large values');
+    expect(gap?.why).toMatch(/^none was read back intact.*unreadable/);
   });
 });
 

@@ -56,7 +56,7 @@ export function refuseImpossibleFaults({ plan, environment }: Cluster): void {
 
 /** With `egress: true`, only a project's own internal networks block a node. */
 export async function noteBlockedNodes({ plan, environment, state }: Cluster): Promise<void> {
-  if (plan.system.egress === true || state.isCutOff || environment.blockedNodes === undefined) return;
+  if (plan.system.egress === true || state.end.isCutOff || environment.blockedNodes === undefined) return;
   state.blockedNodes = await environment.blockedNodes();
 }
 

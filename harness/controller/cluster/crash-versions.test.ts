@@ -7,7 +7,8 @@ import type { Node } from '../../core/environment.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { judgedRun } from '../../verdict/check-run.ts';
-import { judgeExits } from '../../verdict/checks/crashes.ts';
+import { checkCrashes } from '../../verdict/checks/crashes.ts';
+import { sorted } from '../../verdict/checks/outcome.fixture.ts';
 import type { RunState } from '../state/run-state.ts';
 import type { TestPlan } from '../state/test-plan.ts';
 import { ExitWatch } from './exit-watch.ts';
@@ -44,7 +45,7 @@ async function crashAfter(fields: object, started: readonly string[], { next = '
   watch.nodes = [node];
   watch.starting.clear();
   watch.onExit({ node: node.name, code: null, signal: 'SIGABRT', lastWords: 'FATAL unknown format' });
-  return judgeExits(judgedSoFar(), summary.nodes).result;
+  return sorted(checkCrashes(judgedSoFar())).result!;
 }
 
 const reason = 'with SIGABRT: FATAL unknown format';

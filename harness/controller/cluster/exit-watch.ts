@@ -12,7 +12,7 @@ import { type Clock, nanosPerMs } from '../../core/time/clock.ts';
 import { realTime } from '../../core/time/run-time.ts';
 import type { ExitCondition, RecordedExit } from '../../facts/recorded-facts.ts';
 import type { Supervisor } from '../../nemesis/process/restart-crashed.ts';
-import { nodesOf } from '../../verdict/check-run.ts';
+import { nodesOf } from '../../verdict/checks/named-nodes.ts';
 import { excuseExit } from '../../verdict/excuses/excuses.ts';
 import { isCompletion, isRecycling } from '../../verdict/excuses/exit-excuses.ts';
 import { outagesBefore } from '../../verdict/excuses/service-outages.ts';
@@ -176,7 +176,7 @@ export class ExitWatch {
       const isRegisterBug = system.isBuiltIn && registerFrame(exceptionOf(exit)) !== undefined;
       // A campaign passes --stop-on-crash for a store that has served in another run.
       if (hasDied || isRegisterBug || hadMemoryFault(exit) || (stopOnCrash === true && exit.code !== 0))
-        return this.#state.endForCrash();
+        return this.#state.end.forCrash();
     }
     if (exit.isSupervised !== true || node === undefined)
       return this.#state.abort(neverServed(exit, node?.logFiles[0]));
@@ -265,7 +265,7 @@ export class ExitWatch {
       goesOn && (isStartedByOthers || this.#operating.supervisor?.restart(node, hasServed) === true);
     if (isKnown && isRestarting) this.lostNodes.delete(node);
     else this.lostNodes.add(node);
-    if (stopOnCrash === true && !isRestarting) this.#state.endForCrash();
+    if (stopOnCrash === true && !isRestarting) this.#state.end.forCrash();
   }
 
   #isKnownCrash(exit: UnexpectedExit): boolean {

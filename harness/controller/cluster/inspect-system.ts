@@ -11,7 +11,7 @@ export async function inspectSystem({ plan, environment, state }: RunningTest): 
   const sentence = system.lostFirstWrite?.();
   if (sentence !== undefined) state.addBrokenCheck({ check: 'first-write', sentence });
   rejectUnknownProcesses(plan);
-  for (const text of await system.warnings(environment.nodes, state.ending)) state.warn(text);
+  for (const text of await system.warnings(environment.nodes, state.end.signal)) state.warn(text);
   state.addVersions(await system.versions(environment.nodes));
 }
 

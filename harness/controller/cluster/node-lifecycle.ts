@@ -51,14 +51,14 @@ export class NodeLifecycle {
     const supervisor = mayRestart ? superviseNodes(context, observing) : undefined;
     this.#supervisor = supervisor;
     this.nemesis = supervisor?.nemesis ?? observing;
-    state.ending.addEventListener('abort', () => void supervisor?.stop());
+    state.end.signal.addEventListener('abort', () => void supervisor?.stop());
     exits.beginOperations({
       clock,
       supervisor,
       conditionsOf: (node) => this.#conditionsOf(node),
       usedBy: (node) => this.#usedBy(node),
       awaitFaultCall: () => this.#faultCall?.ended,
-      isHealthy: async (node) => (await healthOf(node, context, state.ending)).isHealthy,
+      isHealthy: async (node) => (await healthOf(node, context, state.end.signal)).isHealthy,
     });
   }
 
@@ -103,7 +103,7 @@ export class NodeLifecycle {
   /** Call this once all faults are healed. A run that was cut short records no returns. `afterReturns` runs while exits are still watched. */
   async finish(afterReturns: () => Promise<void>): Promise<void> {
     const { plan, state, exits, context, extraMs } = this.#run;
-    const isCutShort = () => state.ending.aborted || state.problems.length > 0;
+    const isCutShort = () => state.end.signal.aborted || state.problems.length > 0;
     this.#faultCall?.end();
     if (plan.returnTimeoutMs !== undefined && !isCutShort()) {
       const cluster = {
@@ -116,7 +116,7 @@ export class NodeLifecycle {
         isGone: (node: NodeName) => this.isGone(node),
       };
       state.observer.onWaitFor?.('nodes to return');
-      const returns = await awaitReturns(cluster, state.ending);
+      const returns = await awaitReturns(cluster, state.end.signal);
       if (!isCutShort()) {
         state.seen.nodeReturns = returns;
         await afterReturns();

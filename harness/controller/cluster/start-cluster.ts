@@ -15,7 +15,7 @@ import { otherPortsClause, seeLog, withLogOf } from './start-errors.ts';
 export async function startCluster({ plan, environment, time, state, exits }: Cluster): Promise<void> {
   const { system } = plan;
   const { nodes } = environment;
-  const { ending } = state;
+  const ending = state.end.signal;
   const { starting } = exits;
   const onError = (node: string, text: string | undefined): void => state.observer.startError?.(node, text);
   using _ = plan.risksFirstStart ? undefined : environment.reuseFirstStart?.();

@@ -15,7 +15,7 @@ export async function stopCluster(running: RunningTest): Promise<void> {
   const { plan, environment, state } = running;
   // A server that shuts down may wait for its clients.
   plan.system.closeConnections?.();
-  const isKept = plan.keep && !state.isCutOff;
+  const isKept = plan.keep && !state.end.isCutOff;
   if (isKept) for (const line of (await environment.keep?.()) ?? []) state.observer.note?.(line);
   else if (!plan.killAtEnd) await state.stage('system down', () => stopNodes(running));
 }
@@ -42,7 +42,7 @@ async function stopNodes(running: RunningTest): Promise<void> {
 async function requireExits(nodes: readonly Node[], { time, state }: RunningTest): Promise<void> {
   const deadline = time.timeout(hangTimeoutMs);
   for (const node of nodes) {
-    while (!state.isCutOff && (await isRunning(node))) {
+    while (!state.end.isCutOff && (await isRunning(node))) {
       if (deadline.aborted) {
         const sentence = `the shutdown of ${node.name} hung: it was still running ${hangTimeoutMs / 1_000} s after SIGTERM`;
         return state.addBrokenCheck({ check: shutdownCheck, sentence });

@@ -82,7 +82,7 @@ export class BreachWatch {
   *#newViolation(recording: RaftRecording, run: JudgedRun): Sliced<string | undefined> {
     const actual = circumstancesOf(run, this.#samples);
     const { findings, settled } = yield* checkPrefix(recording, actual, possibleCircumstancesOf(run, actual));
-    const { violations = [] } = judgeRaft(findings, run).judgement?.result ?? {};
+    const { violations = [] } = judgeRaft(findings, run).parts?.[raftCheck] ?? {};
     const found = violations
       .filter(({ name }) => settled.some(({ rule }) => rule === name))
       .find(({ name }) => !isKnownViolation(this.#options.known, raftCheck, name));

@@ -35,13 +35,13 @@ async function stopOf(whole = stalled(), known: readonly string[] = []) {
     watch.observe(op);
     await Promise.resolve();
     if (sentence !== undefined)
-      return { seconds: now / 1e9, sentence, result: judgeMajority(run()).judgement?.result };
+      return { seconds: now / 1e9, sentence, result: judgeMajority(run()).parts?.[majorityCheck] };
   }
   return undefined;
 }
 
 test('a stall stops the run after its fault, with the result of the whole run', async () => {
-  const result = judgeMajority(stalled()).judgement?.result;
+  const result = judgeMajority(stalled()).parts?.[majorityCheck];
   expect(await stopOf()).toEqual({ seconds: 19, sentence: result?.summary, result });
 });
 

@@ -25,7 +25,7 @@ export function observeData(test: RunningTest): Observer {
 
 async function findEmptyNodes({ plan, environment, state }: RunningTest): Promise<readonly NodeName[]> {
   const { summary, system } = plan;
-  if (killingFaults(summary).length === 0 || summary.isAttached || system.isBuiltIn || state.isCutOff)
+  if (killingFaults(summary).length === 0 || summary.isAttached || system.isBuiltIn || state.end.isCutOff)
     return [];
   const isSimulated = plan.environment.simulatesController === true;
   return findNodesWithoutFiles(environment.nodes, isSimulated, system.configurationFiles?.() ?? []);

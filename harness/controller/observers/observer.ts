@@ -41,5 +41,5 @@ export interface Observed {
 
 /** Where to save what is read from the nodes. Undefined if the run has no directory, or has lost its environment. */
 export function findSaveDirectory({ state }: RunningTest): string | undefined {
-  return state.isAborted ? undefined : state.directory.path;
+  return state.end.isForEnvironment ? undefined : state.directory.path;
 }

@@ -65,7 +65,7 @@ export async function recordFollowers(
       refresh: async () => sampler?.sampleAgain(),
       isGone: (node) => !isBack(node) || lifecycle.isGone(node),
     },
-    state.ending,
+    state.end.signal,
   );
   if (lagging.length > 0) state.seen.laggingFollowers = lagging;
   if (unchecked.length > 0) state.seen.uncheckedFollowers = unchecked;

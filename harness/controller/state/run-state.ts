@@ -1,23 +1,19 @@
-// The state of a run: its history as it grows, stages, problems and exits, kept in run.json from the start.
+// What a run has recorded so far: its history as it grows, stages, problems and exits.
 
 import { addAbortListener } from 'node:events';
 import { actions } from '../../../checkers/actions/steps.ts';
-import type { CheckResult } from '../../../checkers/checker.ts';
 import { errorMessage } from '../../../checkers/error-message.ts';
 import { type History, HistoryBuilder } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
-import { countInvocations } from '../../../checkers/history/operation-kinds.ts';
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import type { RaftRecording } from '../../../checkers/raft/events.ts';
 import type * as api from '../../api/run.ts';
-import type { HarnessMeasures, HarnessProblem, StageTiming } from '../../api/run.ts';
+import type { HarnessProblem, StageTiming } from '../../api/run.ts';
 import { errorLine } from '../../core/crash-logs/process-log.ts';
 import type { Environment, MessageCount } from '../../core/environment.ts';
 import { simulatesInProcess, traitsOf } from '../../core/environment-traits.ts';
 import { EnvironmentError, FailedStartError, ImpossibleFaultError, UsageError } from '../../core/errors.ts';
-import { writeErrorText } from '../../core/full-disk.ts';
 import { awaiting } from '../../core/process/exit-guard.ts';
-import { shellWords } from '../../core/process/shell-words.ts';
 import { maskSecrets, maskTexts } from '../../core/secrets/known-secrets.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
@@ -27,26 +23,19 @@ import type { LeaderLine } from '../../facts/leader-claims.ts';
 import type { BrokenCheck, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
 import type { StatusLine } from '../../facts/status-lines.ts';
 import { saveComposeRecord } from '../../run-directory/compose-record.ts';
-import type { TestRun } from '../../run-directory/finished-run.ts';
 import { provenance } from '../../run-directory/provenance.ts';
-import { raftEvidenceOf } from '../../run-directory/raft/raft-evidence.ts';
-import { runFormat } from '../../run-directory/read-run.ts';
 import type { RunKeeper } from '../../run-directory/run-directory.ts';
 import { judgedRun } from '../../verdict/check-run.ts';
 import { crashesOf } from '../../verdict/checks/crashes.ts';
-import { conclude } from '../../verdict/conclude.ts';
-import type { Verdict } from '../../verdict/ending.ts';
 import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
 import { ClientBugs } from '../../verdict/notes/client-bugs.ts';
 import { type FailFast, failFast } from './fail-fast.ts';
 import { maskOp } from './mask-op.ts';
-import { overload, overloadNote, stallNote } from './overload-note.ts';
+import { RunEnd } from './run-end.ts';
+import { RunFile } from './run-file.ts';
 import { type Interruption, isLostWithJob, isStoppedWithJob } from './stopped-job.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
 import type { UncaughtErrors } from './uncaught-errors.ts';
-
-/** A stage that failed sooner than this did not time out, so the machine's load is not the cause. */
-const minSlowStageMs = 3_000;
 
 export interface RunOptions extends api.RunOptions {
   readonly observer?: RunObserver;
@@ -87,8 +76,9 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly observer: RunObserver;
   /** Aborted by the user. */
   readonly signal: AbortSignal;
-  /** Aborted by the user, the loss of the environment, a problem, a violation with --fail-fast, or a crash with --stop-on-crash: operations end. */
-  readonly ending: AbortSignal;
+  readonly end: RunEnd;
+  readonly file: RunFile;
+  readonly stages: StageTiming[] = [];
   readonly #onEnvironment: (environment: Environment) => void;
   currentStage = 'start';
   lastOpTime: number | undefined;
@@ -103,20 +93,12 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   #interruption: Interruption | undefined;
   readonly #stopListening: Disposable | undefined;
   #isComplete = false;
-  /** The operations have reached their planned end. */
-  #hasOperatedFully = false;
   readonly #plan: TestPlan;
   readonly #history = new HistoryBuilder();
-  readonly #loss = new AbortController();
-  readonly #crash = new AbortController();
-  readonly #problem = new AbortController();
   readonly failFast: FailFast | undefined;
   readonly #uncaught: UncaughtErrors | undefined;
   readonly #clientBugs = new ClientBugs();
-  readonly #madeAt = new Date();
   #now: () => number;
-  readonly #stages: StageTiming[] = [];
-  #versions: Readonly<Record<string, string>> = {};
 
   constructor(plan: TestPlan, options: RunOptions, makeKeeper: KeeperMaker<Keeper>) {
     const { observer = {}, signal = new AbortController().signal, uncaught, onEnvironment } = options;
@@ -134,20 +116,15 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     if (uncaught !== undefined && plan.summary.checker?.checker === actions)
       uncaught.onFailedAssertion = (text) =>
         this.problem('operations', `an assertion failed, but no action or property awaited it: ${text}`);
-    const ends = [
-      signal,
-      this.#loss.signal,
-      this.#crash.signal,
-      this.#problem.signal,
-      this.failFast?.signal,
-      uncaught?.bug,
-    ];
-    this.ending = AbortSignal.any(ends.filter((end) => end !== undefined));
+    const others = [this.failFast?.signal, uncaught?.bug].filter((each) => each !== undefined);
+    this.end = new RunEnd(signal, others);
     if (!traitsOf(plan.summary.environment).hasVirtualTime && plan.summary.isAttached !== true)
       this.#stopListening = addAbortListener(signal, () => {
         this.#interruption = { atMs: performance.now(), lastOpTime: this.lastOpTime };
       });
-    this.directory = makeKeeper(this.#madeAt, (error) => this.abort(error));
+    const madeAt = new Date();
+    this.directory = makeKeeper(madeAt, (error) => this.abort(error));
+    this.file = new RunFile(plan, this.directory, madeAt, (error) => this.abort(error));
   }
 
   async open(): Promise<void> {
@@ -155,9 +132,9 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       this.observer.folder?.(this.directory.path);
       saveComposeRecord(this.directory.path, this.#plan.system.compose);
       // A new commit must not change a simulated run.
-      if (this.#plan.environment.simulatesController !== true) this.#versions = await provenance();
+      if (this.#plan.environment.simulatesController !== true) this.file.addVersions(await provenance());
     }
-    this.#write({ completed: false });
+    this.#save();
   }
 
   /** Records an op in memory for the checker and on disk in case of a crash, and notifies observers. */
@@ -191,13 +168,12 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   saveUnfinished(broken: BrokenCheck): void {
     this.addBrokenCheck(broken);
     this.directory.closeHistory();
-    this.#write({ completed: false });
+    this.#save();
   }
 
-  /** Earlier entries win, so that a store named `node` does not replace the version of Node.js. */
   addVersions(more: Readonly<Record<string, string>>): void {
-    this.#versions = { ...this.#versions, ...more, ...this.#versions };
-    this.#write({ completed: false });
+    this.file.addVersions(more);
+    this.#save();
   }
 
   async stage<T>(name: string, work: () => Promise<T>): Promise<T> {
@@ -211,7 +187,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       this.failedStage ??= name;
       throw error;
     } finally {
-      this.#stages.push({ stage: name, ms: Math.round(this.#now() - begun) });
+      this.stages.push({ stage: name, ms: Math.round(this.#now() - begun) });
     }
   }
 
@@ -238,19 +214,19 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const stage = error instanceof ImpossibleFaultError ? 'faults' : (this.failedStage ?? this.currentStage);
     // Being interrupted during startup does not count as a failure to start.
     const isStarting = this.failedStage === 'environment up' || this.failedStage === 'system up';
-    if (!(this.isCutOff || this.#crash.signal.aborted) || !isStarting) this.problem(stage, error);
+    if (!(this.end.isCutOff || this.end.isForCrash) || !isStarting) this.problem(stage, error);
   }
 
   /** Ends operations because of a failure of the environment; the recorded part is checked. */
   endFor(error: EnvironmentError): void {
-    if (this.isAborted) return;
+    if (this.end.isForEnvironment) return;
     this.problem('environment', error);
-    this.#loss.abort();
+    this.end.forEnvironment();
   }
 
   /** Ends the run because its whole environment is gone, which may be why processes exited. */
   abort(error: EnvironmentError): void {
-    if (this.isAborted) return;
+    if (this.end.isForEnvironment) return;
     const { crashes } = this;
     this.#lost = { atMs: performance.now(), problems: this.problems.length };
     this.endFor(error);
@@ -259,27 +235,6 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       const message = `${node} crashed: ${errorLine(lastWords)}`;
       this.problems.push({ stage: 'environment', node, message });
     }
-  }
-
-  /** Ends operations after a problem that leaves the environment intact, so that everything is still collected and checked. */
-  endForProblem(): void {
-    this.#problem.abort();
-  }
-
-  /** Call it when the operations are over. An interruption after that leaves the history complete. */
-  endOperations(): void {
-    this.#hasOperatedFully = !this.ending.aborted;
-  }
-
-  /** Whether the run has ended before its history was complete, or for a reason that puts the history in doubt. */
-  get isCutShort(): boolean {
-    const isLateInterruption = this.#hasOperatedFully && this.signal.aborted && !this.isAborted;
-    return this.ending.aborted && !isLateInterruption;
-  }
-
-  /** Ends the run for a crash during its start, or with --stop-on-crash. */
-  endForCrash(): void {
-    this.#crash.abort();
   }
 
   /** It has no exits if the environment was lost. Those are listed as problems. */
@@ -316,15 +271,6 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     return this.facts.exits.length === 0 ? [] : crashesOf(this.judgedSoFar());
   }
 
-  get isAborted(): boolean {
-    return this.#loss.signal.aborted;
-  }
-
-  /** Stopped by the user or by the loss of its environment: the cluster is not kept. */
-  get isCutOff(): boolean {
-    return this.signal.aborted || this.isAborted;
-  }
-
   /** Shows a warning now, and saves it for the report. */
   warn(text: string): void {
     this.#warnings.push(text);
@@ -333,114 +279,17 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
 
   /** With --fail-fast, ends operations because of a violation that the history does not show. */
   endForViolation(sentence: string): void {
-    if (!this.ending.aborted) this.failFast?.stop(sentence);
+    if (!this.end.signal.aborted) this.failFast?.stop(sentence);
   }
 
-  finish(
-    history: History,
-    result: CheckResult,
-    measures: HarnessMeasures | undefined,
-    remarks: readonly string[],
-  ): TestRun {
-    const { summary: plan, checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes } = this.#plan;
-    const { path } = this.directory;
-    const { messageCounts, heldAtEnd } = this.facts;
+  /** Call it once, when nothing more is recorded. Returns the notes that the run has gathered. */
+  close(isComplete: boolean): readonly string[] {
     this.#noteEffectsOfSignal();
-    const interrupted = this.signal.aborted;
-    const partial = this.isCutShort || measures === undefined;
-    this.#isComplete = !partial;
-    const endedEarly = maskTexts(this.failFast?.found());
-    const verdict = conclude({
-      result,
-      problems: this.problems,
-      interrupted,
-      partial,
-      ...(endedEarly !== undefined && { endedEarly }),
-      operations: countInvocations(history),
-      plan,
-      ...(path !== undefined && {
-        repetition: { command: shellWords(['faultline', 'check', path]), timeMs, memoryBytes },
-      }),
-    });
-    const notes = maskTexts([
-      ...this.#warnings,
-      ...this.#causes(verdict, measures),
-      ...this.#blockedNotes(verdict),
-      ...remarks,
-      ...this.#clientBugs.notes(),
-      ...(this.#uncaught?.notes() ?? []),
-    ]);
-    const ended = {
-      verdict,
-      stages: this.#stages,
-      problems: this.problems,
-      ...(notes.length > 0 && { notes }),
-      ...(measures && { measures }),
-    };
-    this.#write({
-      completed: !partial,
-      // Why it ended early, for later checks.
-      ...(interrupted && { interrupted }),
-      ...(endedEarly !== undefined && { endedEarly }),
-      ...ended,
-    });
-    return {
-      plan,
-      history,
-      result,
-      ...ended,
-      ...(messageCounts && { messageCounts }),
-      ...(heldAtEnd && { heldAtEnd }),
-      ...raftEvidenceOf(this.seen.raftFindings, this.recordings.raftRecording),
-      ...this.#dates,
-      versions: this.#versions,
-    };
+    this.#isComplete = isComplete;
+    return [...this.#warnings, ...this.#clientBugs.notes(), ...(this.#uncaught?.notes() ?? [])];
   }
 
-  /** Suggests a stall or overload as the cause of a slow run, except in virtual time, which load cannot affect. */
-  #causes({ conclusion }: Verdict, measures: HarnessMeasures | undefined): readonly string[] {
-    const failed = this.#stages.find(({ stage }) => stage === this.failedStage);
-    const wasSlow =
-      conclusion === 'unknown' || (this.problems.length > 0 && (failed?.ms ?? Infinity) >= minSlowStageMs);
-    if (!wasSlow || traitsOf(this.#plan.summary.environment).hasVirtualTime) return [];
-    const notes = [stallNote(measures?.eventLoopLagMs.max), overloadNote(overload(), this.problems)];
-    return notes.filter((note) => note !== undefined);
-  }
-
-  /** Many stores try to reach some host and work without it, so this is said only if the store failed to start or to serve. */
-  #blockedNotes({ conclusion }: Verdict): readonly string[] {
-    const hasFailed = conclusion === 'violation' ? this.crashes.length > 0 : conclusion !== 'valid';
-    if (this.blockedNodes.length === 0 || !hasFailed) return [];
-    return [
-      `${this.blockedNodes.join(', ')} tried to reach a host outside the run, and nodes have no route out; if the store needs that host, add egress: true to the adapter`,
-    ];
-  }
-
-  get #dates(): Pick<TestRun, 'startedAt' | 'madeAt'> {
-    const madeAt = this.#madeAt.toISOString();
-    const { epochMs } = this.#plan.environment;
-    return epochMs === undefined
-      ? { startedAt: madeAt }
-      : { startedAt: new Date(epochMs).toISOString(), madeAt };
-  }
-
-  #write(more: object): void {
-    try {
-      this.directory.writeRun({
-        format: runFormat,
-        plan: this.#plan.summary,
-        checker: this.#plan.checker.name,
-        ...this.#dates,
-        versions: this.#versions,
-        ...this.facts,
-        ...more,
-      });
-    } catch (cause) {
-      this.abort(
-        new EnvironmentError(`cannot write run.json to ${this.directory.path}: ${writeErrorText(cause)}`, {
-          cause,
-        }),
-      );
-    }
+  #save(): void {
+    this.file.write({ ...this.facts, completed: false });
   }
 }

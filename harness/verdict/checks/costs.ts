@@ -1,6 +1,7 @@
 // Measures a run's messages per operation and propagation latency, and compares them with the configured thresholds.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
+import { successfulOperations } from '../../../checkers/coverage/call-coverage.ts';
 import { type FaultBandLike, faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { firstFailoverOf } from '../../../checkers/faults/first-failover.ts';
 import type { History } from '../../../checkers/history/history.ts';
@@ -9,7 +10,9 @@ import type { CostLimits } from '../../api/run.ts';
 import { defined } from '../../core/defined.ts';
 import type { MessageCount } from '../../core/environment.ts';
 import { quotaAdvice } from '../notes/added-keys-advice.ts';
+import type { CheckedRun } from './check.ts';
 import { countedCalls } from './counted-calls.ts';
+import { asOneCheck, nothingToSay, type Outcome } from './outcome.ts';
 
 interface Costed {
   readonly faults: readonly FaultBandLike[];
@@ -28,6 +31,13 @@ interface Latency {
 }
 
 type Parts = Readonly<Record<string, CheckResult>>;
+
+export function checkCosts(run: CheckedRun, earlier: Required<Outcome>): Outcome {
+  const { plan, timeline, messageCounts, failoverMessages, recordedChecks = {} } = run;
+  const costed = { ...plan, messageCounts, failoverMessages };
+  const { costs = costsOf(earlier.parts, timeline.history, costed) } = recordedChecks;
+  return costs ? asOneCheck('costs', costs, successfulOperations(timeline.history).checked) : nothingToSay;
+}
 
 /** Undefined unless messages were counted or a threshold was set. `parts` are the results of the run's other checks. */
 export function costsOf(parts: Parts, history: History, costed: Costed): CheckResult | undefined {

@@ -3,13 +3,14 @@
 import type { Checker } from '../../../checkers/checker.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { judgedRun } from '../check-run.ts';
-import { judgeExits } from './crashes.ts';
+import { checkCrashes } from './crashes.ts';
 
 export function crashChecker(exits: readonly UnexpectedExit[], nodes: readonly string[]): Checker {
   const plan = { nodes, faults: [], environment: 'sim' };
   const recorded = exits.map((exit) => ({ ...exit, stage: 'operations' as const }));
   return {
     name: 'crashes',
-    check: async (history) => judgeExits(judgedRun(plan, history, { exits: recorded }, false), nodes).result,
+    check: async (history) =>
+      checkCrashes(judgedRun(plan, history, { exits: recorded }, false)).parts!['crashes']!,
   };
 }

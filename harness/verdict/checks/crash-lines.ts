@@ -19,9 +19,9 @@ export function isOfCrash(
 function crashLines({ lastWords }: UnexpectedExit): readonly string[] {
   const lines = lastWords.split(/\r?\n/).filter((line) => line.trim() !== '');
   const start = findCrashReport(lines)?.start ?? lines.length;
-  const reason = errorLine(lastWords);
+  const logged = errorLine(lastWords);
   const announces = (line: string): boolean =>
-    fatalWord.test(line) || (reason !== '' && (line.includes(reason) || reason.includes(line.trim())));
+    fatalWord.test(line) || (logged !== '' && (line.includes(logged) || logged.includes(line.trim())));
   return [...lines.slice(0, start).slice(-maxLinesBeforeReport).filter(announces), ...lines.slice(start)];
 }
 

@@ -13,7 +13,8 @@ import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
 import { excuseExit } from '../excuses/excuses.ts';
 import { isCompletion } from '../excuses/exit-excuses.ts';
 import { withPowerDamage } from '../excuses/power-damage.ts';
-import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
+import { nodesOf } from './named-nodes.ts';
+import { asOneCheck, excusedEvent, itemOfFailure, type Outcome, withItems } from './outcome.ts';
 
 export type Crash = ReturnType<typeof plainExit> & { readonly site: string };
 
@@ -27,8 +28,9 @@ export function crashesOf(run: JudgedRun): readonly RecordedExit[] {
   return unplannedExits(run).filter((exit) => excuseExit(exit, run) === undefined);
 }
 
-/** `nodes` are the names that a crash may mention. */
-export function judgeExits(run: JudgedRun, nodes: readonly string[]): Judgement {
+export function checkCrashes(run: JudgedRun): Outcome {
+  const crashes = crashesOf(run);
+  const nodes = nodesOf(run.timeline.history, { ...run, exits: crashes });
   const harmless = unplannedExits(run).flatMap((exit) => {
     const [{ node }, ruling, what] = [exit, excuseExit(exit, run), describeExit(exit)];
     const signature = `${roleOf(node, run)} ${kindOfError(what, run.plan.nodes)}`;
@@ -37,18 +39,13 @@ export function judgeExits(run: JudgedRun, nodes: readonly string[]): Judgement 
   });
   const doubts = harmless.flatMap(({ item }) => (item.status === 'met' ? [] : item));
   const others = harmless.length === 0 ? '' : `, and ${plural(harmless.length, 'excused exit')}`;
-  const result = crashResult(run.timeline.history, crashesOf(run), nodes) ?? {
+  const result = crashResult(run.timeline.history, crashes, nodes) ?? {
     validity: doubts.length === 0 ? 'valid' : 'unknown',
     summary: doubts[0]?.detail ?? `no unexpected crashes${others}`,
   };
-  return {
-    ...asOneCheck(
-      'crashes',
-      { ...result, checklist: doubts },
-      successfulOperations(run.timeline.history).served,
-    ),
-    excused: harmless.map(({ event }) => event),
-  };
+  const { served } = successfulOperations(run.timeline.history);
+  const events = harmless.map(({ event }) => event);
+  return withItems(asOneCheck('crashes', { ...result, checklist: doubts }, served), events);
 }
 
 /** A crash is a violation, named after its crash site. */

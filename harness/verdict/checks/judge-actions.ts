@@ -7,8 +7,8 @@ import type { Checker } from '../../../checkers/checker.ts';
 import { notShown } from '../../../checkers/checklist.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { excuseEndFailure } from '../excuses/excuses.ts';
-import { excusedEvent, itemOfFailure, type Judgement, withOpenItems } from '../judgement.ts';
 import { unconnectedPrograms } from '../notes/unconnected-programs.ts';
+import { excusedEvent, itemOfFailure, type Outcome, withItems, withOpenItems } from './outcome.ts';
 import { withOpenCalls } from './step-errors.ts';
 
 /** `hasDeadlineExcuse`: something else already excuses all missed deadlines. */
@@ -16,8 +16,8 @@ export async function judgeActions(
   spec: ActionsChecker,
   run: JudgedRun,
   hasDeadlineExcuse: boolean,
-  judge: (checker: Checker) => Promise<Judgement>,
-): Promise<Judgement> {
+  judge: (checker: Checker) => Promise<Outcome>,
+): Promise<Outcome> {
   const { timeline } = run;
   const recorded = run.recordedChecks?.actions;
   if (recorded) return judge({ name: spec.checker, check: async () => recorded });
@@ -32,16 +32,15 @@ export async function judgeActions(
   const late = doubts.flatMap(({ step, wait, ruling }) =>
     wait && ruling ? [[step.name, { ...ruling, isStall: true }] as const] : [],
   );
-  const judgement = await judge(actionsChecker(spec, undone, new Map(late)));
-  const excused = [
-    ...(judgement.excused ?? []),
-    ...doubts.flatMap(({ signature, sentence, ruling }) => excusedEvent(signature, sentence, ruling)),
-  ];
+  const outcome = await judge(actionsChecker(spec, undone, new Map(late)));
+  const events = doubts.flatMap(({ signature, sentence, ruling }) =>
+    excusedEvent(signature, sentence, ruling),
+  );
   const open = doubts
     .filter(({ ruling }) => ruling?.effect !== 'valid')
     .map(({ step, sentence, ruling }) =>
       ruling ? itemOfFailure(goalOf(step), sentence, ruling) : notShown(goalOf(step), sentence, 'stall'),
     );
   const unconnected = unconnectedPrograms(timeline.history, spec.steps);
-  return withOpenCalls(withOpenItems({ ...judgement, excused }, [...open, ...unconnected]), spec.steps, run);
+  return withOpenCalls(withOpenItems(withItems(outcome, events), [...open, ...unconnected]), spec.steps, run);
 }

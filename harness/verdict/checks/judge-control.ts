@@ -5,10 +5,12 @@ import { actions, stepSignature } from '../../../checkers/actions/steps.ts';
 import { type CheckResult, join } from '../../../checkers/checker.ts';
 import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
 import type { BrokenCheck } from '../../facts/recorded-facts.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { asOneCheck, type Judgement, resultsOf } from '../judgement.ts';
-import { counterexampleName, customSignature, majorityCheck } from '../signatures.ts';
+import { majorityCheck } from '../signatures.ts';
+import { findViolations } from '../violations.ts';
+import { asOneCheck, combine, nothingToSay, type Outcome } from './outcome.ts';
 
 /** Where a control run with a violation is saved, within the directory of the run that it is for. */
 export const controlDirectory = 'control';
@@ -26,32 +28,23 @@ export function wrongResultsOf(
   // A deadline that is missed without faults too is what a control run is there to show.
   const late = doubts.map(({ step }) => stepSignature(step));
   const found = Object.entries(parts)
-    .flatMap(([check, part]) => (healthChecks.includes(check) ? [] : violationsIn(check, part)))
+    .flatMap(([check, part]) => (healthChecks.includes(check) ? [] : findViolations(part, check)))
+    .map(({ counterexample: _proof, ...violation }) => violation)
     .filter(({ rule = '' }) => !late.includes(rule));
   return [...Map.groupBy(found, nameOf).values()].flatMap((same) => same.slice(0, 1));
 }
 
 const nameOf = ({ check, rule = '' }: BrokenCheck): string => `${check} ${rule}`;
 
-function violationsIn(check: string, result: CheckResult): readonly BrokenCheck[] {
-  const { validity, summary, counterexamples = [], violations = [], parts = {} } = result;
-  if (validity !== 'invalid') return [];
-  const found = [
-    ...counterexamples.map((each): BrokenCheck => {
-      const { shape = 'other', signature } = counterexampleName(each);
-      return { check: shape, ...(signature !== undefined && { rule: signature }), sentence: each.sentence };
-    }),
-    ...Object.entries(parts).flatMap(([name, part]) => violationsIn(name, part)),
-  ];
-  if (found.length > 0) return found;
-  if (violations.length > 0) return violations.map(({ name, sentence }) => ({ check, rule: name, sentence }));
-  return [{ check, ...(check === 'custom' && { rule: customSignature(summary) }), sentence: summary }];
+export function checkControl(run: JudgedRun, earlier: Required<Outcome>): Outcome {
+  const items = [...unhealthyControl(run), ...eventsOfControl(run, earlier)];
+  return combine({ items }, newViolations(run, earlier));
 }
 
 /** Leaves out the wrong results that the run has itself. */
-export function judgeControl({ control }: JudgedRun, own: readonly Judgement[]): readonly Judgement[] {
-  if (control?.wrongResults === undefined) return [];
-  const known = violationsIn('', join(resultsOf(own))).map(nameOf);
+function newViolations({ control }: JudgedRun, own: Required<Outcome>): Outcome {
+  if (control?.wrongResults === undefined) return nothingToSay;
+  const known = findViolations(join(own.parts)).map(nameOf);
   const fresh = control.wrongResults.filter((each) => !known.includes(nameOf(each)));
   const parts = [...Map.groupBy(fresh, ({ check }) => check)].map(([check, found]): [string, CheckResult] => {
     const violations = found.map(({ rule = check, sentence }) => ({
@@ -64,20 +57,20 @@ export function judgeControl({ control }: JudgedRun, own: readonly Judgement[]):
     ];
   });
   return parts.length === 0
-    ? []
-    : [asOneCheck(controlCheck, join(Object.fromEntries(parts)), { count: 1, unit: 'runs' })];
+    ? nothingToSay
+    : asOneCheck(controlCheck, join(Object.fromEntries(parts)), oneRun);
 }
 
 /** The control run did not recover, or missed a limit, under a load that may be more than the user asked for. */
-export function unhealthyControl({ control }: JudgedRun): readonly CountedItem[] {
+function unhealthyControl({ control }: JudgedRun): readonly CountedItem[] {
   if (control?.violation === undefined || control.wrongResults !== undefined) return [];
   const detail = `the control run without faults had a violation of its own (see ${controlDirectory}/report.html in this run's directory): ${control.violation}`;
   return [notShown({ kind: 'check', name: controlCheck }, detail, 'stall')];
 }
 
 /** The failures that the control run listed at its end, unless the run itself lists them. */
-export function eventsOfControl({ control }: JudgedRun, own: readonly Judgement[]): readonly ExcusedEvent[] {
-  const known = own.flatMap(({ excused = [] }) => excused).map(({ signature }) => signature);
+function eventsOfControl({ control }: JudgedRun, own: Outcome): readonly ExcusedEvent[] {
+  const known = own.items.flatMap((item) => (item.status === 'excused' ? item.signature : []));
   return (control?.listed ?? [])
     .filter(({ signature }) => !known.includes(signature))
     .map((event) => ({

@@ -1,18 +1,18 @@
 // Decides whether a run has been through a failover: another node acknowledged a write while the leader was cut off.
 
-import { type Checklist, type CountedItem, type Goal, met, notShown } from '../../../checkers/checklist.ts';
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { type CountedItem, type Goal, met, notShown } from '../../../checkers/checklist.ts';
 import { cutOffNodes } from '../../../checkers/faults/connectivity.ts';
 import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../checkers/faults/fault-spans.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import { addedMarkOf } from '../../../checkers/history/added-calls.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { unchecked } from '../../../checkers/unchecked-item.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
 import { isInferredBasis, type LeaderLine, liveClaims } from '../../facts/leader-claims.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { noFailover, unshownReplication } from '../excuses/listed-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
+import type { CheckedRun } from './check.ts';
+import { nothingToSay, type Outcome } from './outcome.ts';
 
 export const failoverGoal: Goal = { kind: 'situation', name: 'failover' };
 
@@ -39,41 +39,23 @@ interface Isolation {
   readonly isAlone: boolean;
 }
 
-/** An item if the run had a failover or one failed, and otherwise an event that says why it had none. */
-export function judgeFailover(
-  run: JudgedRun,
-  leaders: readonly LeaderLine[],
-): { readonly items: readonly CountedItem[]; readonly events: readonly ExcusedEvent[] } {
-  const { plan, timeline, isPartial } = run;
-  if (plan.failoverTimeoutMs === undefined || expectsNoFailover(plan)) return { items: [], events: [] };
+export function checkFailover(run: JudgedRun & Pick<CheckedRun, 'leaderLines'>): Outcome {
+  const { plan, timeline, isPartial, leaderLines: leaders = [] } = run;
+  if (plan.failoverTimeoutMs === undefined || expectsNoFailover(plan)) return nothingToSay;
   const spans = faultSpans(timeline.history, plan.faults);
   const isolations = spans
     .filter(({ fault, outcome }) => fault === 'partition' && whyWithoutEffect(outcome) === undefined)
     .map((span) => isolationOf(span, spans, run, leaders));
   const isLeaderKnown = liveClaims(leaders).isWatched || isolations.some(({ hasLeader }) => hasLeader);
   const shown = isLeaderKnown ? leaderReplaced(isolations) : eachNodeSpared(isolations, plan.nodes);
-  if (shown !== undefined) return { items: [shown], events: [] };
+  if (shown !== undefined) return { items: [shown] };
   // A run that was stopped has not tried all that it would have.
-  if (isPartial) return { items: [], events: [] };
+  if (isPartial) return nothingToSay;
   const failed = isolations.find((each) => hasFailedToFailOver(each, plan));
-  if (failed !== undefined) return { items: [failedFailover(failed, plan)], events: [] };
+  if (failed !== undefined) return { items: [failedFailover(failed, plan)] };
   const hasClaims = leaders.some(({ term, isInferred }) => term !== undefined && !isInferred);
-  const reason = whyNot(isolations, { isLeaderKnown, hasClaims }, plan);
-  return {
-    items: [],
-    events: excusedEvent('failover', 'failover was not checked', { ...noFailover, reason }),
-  };
-}
-
-/** For many runs, of which one with a failover is enough. `items` are those of all runs. */
-export function withoutCheckedFailover<Event extends Pick<ExcusedEvent, 'excuse'>>(
-  events: readonly Event[],
-  items: Checklist,
-): readonly Event[] {
-  const isChecked = items.some(({ kind, name }) => kind === failoverGoal.kind && name === failoverGoal.name);
-  return events.filter(
-    ({ excuse }) => !isChecked || (excuse !== noFailover.id && excuse !== unshownReplication.id),
-  );
+  const why = whyNot(isolations, { isLeaderKnown, hasClaims }, plan);
+  return { items: [unchecked({ level: 'warning', name: 'failover', why, closedBy: failoverGoal })] };
 }
 
 function isolationOf(

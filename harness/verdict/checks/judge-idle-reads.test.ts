@@ -4,7 +4,8 @@ import type { Json } from '../../../checkers/json.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
 import { isolate, nodes, partition, type Step } from '../scripted-run.fixture.ts';
-import { judgeIdleReads } from './judge-idle-reads.ts';
+import { checkIdleReads } from './judge-idle-reads.ts';
+import { sorted } from './outcome.fixture.ts';
 
 interface Scenario {
   readonly clients?: string;
@@ -51,11 +52,11 @@ function outcomeOf(scenario: Scenario) {
     declaresRaft: true,
     ...scenario.plan,
   } as const;
-  return judgeIdleReads(judgedRun(plan, history.build(), { exits: [] }, false));
+  return sorted(checkIdleReads(judgedRun(plan, history.build(), { exits: [] }, false)));
 }
 
 test('reads that fail until a write comes are a violation, with the error of the node that took it', () => {
-  expect(outcomeOf({}).judgement?.result).toMatchObject({
+  expect(outcomeOf({}).result).toMatchObject({
     validity: 'invalid',
     summary: expect.stringMatching(/all 49 reads failed for 16.0 s from 4.0 s on.*n2 then .*"log is empty"/),
     violations: [{ name: 'no read was served without a write' }],
@@ -64,7 +65,7 @@ test('reads that fail until a write comes are a violation, with the error of the
 
 test('a client that follows the leader has asked every node that refused it', () => {
   const failure = { node: 'n3', ext: { refusedBy: nodes, refusals: { n2: 'no entry of this term' } } };
-  expect(outcomeOf({ failure }).judgement?.result.summary).toContain('with "no entry of this term"');
+  expect(outcomeOf({ failure }).result?.summary).toContain('with "no entry of this term"');
 });
 
 test.each<[string, Scenario]>([
@@ -75,17 +76,18 @@ test.each<[string, Scenario]>([
   ['a single link is cut', { steps: [partition(5, { n1: ['n2'], n2: ['n1'] })] }],
   ['a member was not asked', { asked: ['n1', 'n2'] }],
 ])('there is no such violation if %s', (_, scenario) => {
-  expect(outcomeOf(scenario).judgement?.result.validity).toBe('valid');
+  expect(outcomeOf(scenario).result?.validity).toBe('valid');
 });
 
 test('other storms and other protocols are not checked', () => {
-  expect(outcomeOf({ clients: 'reads' })).toEqual({});
-  expect(outcomeOf({ plan: { declaresRaft: undefined } })).toEqual({});
+  expect(outcomeOf({ clients: 'reads' })).toEqual(sorted());
+  expect(outcomeOf({ plan: { declaresRaft: undefined } })).toEqual(sorted());
 });
 
 test('a miss is unknown in real time, and --allow liveness accepts it', () => {
-  expect(outcomeOf({ plan: { environment: 'local' } }).judgement?.result.validity).toBe('unknown');
+  expect(outcomeOf({ plan: { environment: 'local' } }).result?.validity).toBe('unknown');
   expect(outcomeOf({ plan: { allow: ['liveness'] } })).toEqual({
-    events: [expect.objectContaining({ excuse: 'allowed' })],
+    ...sorted(),
+    excused: [expect.objectContaining({ excuse: 'allowed' })],
   });
 });

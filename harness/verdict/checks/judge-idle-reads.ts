@@ -13,11 +13,11 @@ import { stopStorm } from '../../facts/storm-conditions.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { excuseOutage } from '../excuses/excuses.ts';
 import { allowedStall } from '../excuses/outage-excuses.ts';
-import { asOneCheck, excusedEvent, itemOfFailure } from '../judgement.ts';
 import { errorOf } from '../laps/call-errors.ts';
 import { idleReadsCheck, idleReadsSignature as signature } from '../signatures.ts';
 import { type HealthyPeriod, healthyPeriods } from './healthy-periods.ts';
-import { askedNodes, type MajorityOutcome, mayYetBeExcused, minTimeoutMs } from './judge-majority.ts';
+import { askedNodes, mayYetBeExcused, minTimeoutMs } from './judge-majority.ts';
+import { asOneCheck, excusedEvent, itemOfFailure, nothingToSay, type Outcome } from './outcome.ts';
 
 interface Stall {
   readonly period: HealthyPeriod;
@@ -29,10 +29,10 @@ interface Stall {
   readonly write: Op;
 }
 
-export function judgeIdleReads(run: JudgedRun): MajorityOutcome {
+export function checkIdleReads(run: JudgedRun): Outcome {
   const { plan, timeline } = run;
   const hasTurns = timeline.calls.some(({ outcome }) => outcome.evidence.conditions?.clients === 'turns');
-  if (!hasTurns || !isHeldToRaft(plan) || plan.recoveryTimeoutMs === undefined) return {};
+  if (!hasTurns || !isHeldToRaft(plan) || plan.recoveryTimeoutMs === undefined) return nothingToSay;
   const timeoutNanos = Math.max(minTimeoutMs, plan.recoveryTimeoutMs) * nanosPerMs;
   const periods = healthyPeriods(run, 0).filter((period) => isInTurns(period, run));
   const [stall] = periods.flatMap((period) => stallAtEnd(period, timeoutNanos, run) ?? []);
@@ -40,14 +40,14 @@ export function judgeIdleReads(run: JudgedRun): MajorityOutcome {
   const count = periods.flatMap((period) =>
     opsIn(period, run).filter((op) => isServedRead(op, period)),
   ).length;
-  if (count === 0) return {};
+  if (count === 0) return nothingToSay;
   const result = { validity: 'valid', summary: 'reads succeeded while no client wrote' } as const;
-  return { judgement: asOneCheck(idleReadsCheck, result, { count, unit: 'served-operations' }) };
+  return asOneCheck(idleReadsCheck, result, { count, unit: 'served-operations' });
 }
 
 /** For a run that has not ended: the sentence of a violation that nothing later can excuse. */
 export function settledReadStall(run: JudgedRun): string | undefined {
-  const result = mayYetBeExcused(run) ? undefined : judgeIdleReads(run).judgement?.result;
+  const result = mayYetBeExcused(run) ? undefined : checkIdleReads(run).parts?.[idleReadsCheck];
   return result?.validity === 'invalid' ? result.summary : undefined;
 }
 
@@ -93,17 +93,17 @@ function writeAfter({ to, majority }: HealthyPeriod, { plan, timeline }: JudgedR
     .find(({ type, node = '' }) => type === 'ok' && majority.includes(node));
 }
 
-function judgeStall(stall: Stall, run: JudgedRun): MajorityOutcome {
+function judgeStall(stall: Stall, run: JudgedRun): Outcome {
   const sentence = stallText(stall);
   const ruling = excuseOutage({ nodes: [] }, run);
   const events = excusedEvent(signature, sentence, ruling);
-  if (ruling?.id === allowedStall.id) return { events };
+  if (ruling?.id === allowedStall.id) return { items: events };
   const item = itemOfFailure({ kind: 'check', name: idleReadsCheck }, sentence, ruling);
   const violations = [{ name: signature, sentence, time: stall.to }];
   const result: CheckResult = ruling
     ? { validity: 'unknown', summary: item.detail }
     : { validity: 'invalid', summary: sentence, violations };
-  return { judgement: { name: idleReadsCheck, result, items: [item] }, events };
+  return { parts: { [idleReadsCheck]: result }, items: [item, ...events] };
 }
 
 function stallText({ period, from, to, failures, write }: Stall): string {

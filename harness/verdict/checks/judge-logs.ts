@@ -3,20 +3,20 @@
 import { type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
 import { type ItemEvidence, oneRun } from '../../../checkers/item-evidence.ts';
 import { stableLine } from '../../core/crash-logs/crash-site.ts';
-import type { UnexpectedExit } from '../../core/environment.ts';
 import { maxLinesPerNode } from '../../facts/node-logs.ts';
-import type { ForbiddenLine, RecordedFacts } from '../../facts/recorded-facts.ts';
+import type { ForbiddenLine } from '../../facts/recorded-facts.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
 import { afterDiskFault } from '../excuses/exit-excuses.ts';
-import { asOneCheck, excusedEvent, type Judgement } from '../judgement.ts';
 import { isOfCrash } from './crash-lines.ts';
+import { crashesOf } from './crashes.ts';
+import { nodesOf } from './named-nodes.ts';
+import { asOneCheck, excusedEvent, nothingToSay, type Outcome, withItems } from './outcome.ts';
 
-/** Empty if the system declares no forbidden lines. */
-export function judgeLogs(
-  { forbiddenLines, linesAfterDiskFaults = [], searchedLogLines }: RecordedFacts,
-  crashes: readonly UnexpectedExit[],
-  nodes: readonly string[],
-): Judgement[] {
-  if (forbiddenLines === undefined) return [];
+export function checkLogs(run: JudgedRun): Outcome {
+  const { forbiddenLines, linesAfterDiskFaults = [], searchedLogLines } = run;
+  if (forbiddenLines === undefined) return nothingToSay;
+  const crashes = crashesOf(run);
+  const nodes = nodesOf(run.timeline.history, { exits: crashes, forbiddenLines });
   const isOwn = (line: ForbiddenLine): boolean => !isOfCrash(line, crashes);
   const ruling = { ...afterDiskFault, reason: 'a store may log errors after its disk has failed' };
   const summary = `no forbidden log lines${crashes.length > 0 ? ' outside of crash reports' : ''}`;
@@ -25,9 +25,7 @@ export function judgeLogs(
     excusedEvent(`log: ${stableLine(line.text, [line.node, ...nodes])}`, sentenceOf(line), ruling);
   const evidence: ItemEvidence =
     searchedLogLines === undefined ? oneRun : { count: searchedLogLines, unit: 'log-lines' };
-  return [
-    { ...asOneCheck('logs', result, evidence), excused: linesAfterDiskFaults.filter(isOwn).flatMap(eventOf) },
-  ];
+  return withItems(asOneCheck('logs', result, evidence), linesAfterDiskFaults.filter(isOwn).flatMap(eventOf));
 }
 
 function violationOf(lines: readonly ForbiddenLine[], nodes: readonly string[]): CheckResult | undefined {

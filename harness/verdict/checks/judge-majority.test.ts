@@ -3,6 +3,7 @@ import { History } from '../../../checkers/history/history.ts';
 import { judgedRun } from '../check-run.ts';
 import { isolate, kill, nodes, partition, type Step, scriptedRun } from '../scripted-run.fixture.ts';
 import { judgeMajority } from './judge-majority.ts';
+import { sorted } from './outcome.fixture.ts';
 
 const declared = { recoveryTimeoutMs: 10_000, nodesAvailableWithMajority: nodes };
 const restart: Step = [30, 'start', { nodes: { n1: { status: 'applied', was: 'dead', now: 'running' } } }];
@@ -12,13 +13,13 @@ const outcomeOf = (
   steps: readonly Step[],
   acknowledges: (node: string, at: number) => boolean | undefined = never,
   plan = {},
-) => judgeMajority(scriptedRun(steps, acknowledges, { ...declared, ...plan }));
+) => sorted(judgeMajority(scriptedRun(steps, acknowledges, { ...declared, ...plan })));
 
 test.each([
   ['down', [kill(2, 'n1'), restart]],
   ['cut off', [isolate(2, 'n1'), [30, 'stop-partition', {}]]],
 ] as const)('a majority that serves nothing while n1 is %s is a violation', (state, steps) => {
-  expect(outcomeOf(steps).judgement?.result).toMatchObject({
+  expect(outcomeOf(steps).result).toMatchObject({
     validity: 'invalid',
     summary: expect.stringMatching(
       `for 28.0 s from 2.0 s on: n2 and n3 were up and connected, n1 was ${state}, and none of`,
@@ -29,15 +30,13 @@ test.each([
 
 test('a write within each timeout meets the check, and a later stall does not', () => {
   const steps = [kill(2, 'n1'), restart];
-  expect(outcomeOf(steps, (node, at) => node === 'n2' && at % 9 === 0).judgement?.result.validity).toBe(
-    'valid',
-  );
-  expect(outcomeOf(steps, (node, at) => node === 'n2' && at < 9).judgement?.result.validity).toBe('invalid');
+  expect(outcomeOf(steps, (node, at) => node === 'n2' && at % 9 === 0).result?.validity).toBe('valid');
+  expect(outcomeOf(steps, (node, at) => node === 'n2' && at < 9).result?.validity).toBe('invalid');
 });
 
 test('without a declaration, the outage is unknown, and names the fields', () => {
-  const { judgement } = outcomeOf([kill(2, 'n1'), restart], never, { nodesAvailableWithMajority: [] });
-  expect(judgement?.items).toMatchObject([
+  const { checklist } = outcomeOf([kill(2, 'n1'), restart], never, { nodesAvailableWithMajority: [] });
+  expect(checklist).toMatchObject([
     {
       status: 'not-shown',
       obstacle: 'stall',
@@ -49,7 +48,7 @@ test('without a declaration, the outage is unknown, and names the fields', () =>
 test.each([{ hasFixedPrimary: true }, { indispensableNodes: nodes }])('%j excuses the outage', (waiver) => {
   const plan = { nodesAvailableWithMajority: [], ...waiver };
   expect(outcomeOf([kill(2, 'n1'), restart], never, plan)).toMatchObject({
-    events: [{ excuse: 'majority-outage' }],
+    excused: [{ excuse: 'majority-outage' }],
   });
 });
 
@@ -62,7 +61,7 @@ test.each([
   const history = History.of(
     [...timeline.history].map((op) => (op.type === 'fail' ? { ...op, ...timeout } : op)),
   );
-  expect(judgeMajority(judgedRun(plan, history, { exits: [] }, false)).judgement?.result.validity).toBe(
+  expect(sorted(judgeMajority(judgedRun(plan, history, { exits: [] }, false))).result?.validity).toBe(
     validity,
   );
 });
@@ -71,13 +70,13 @@ test('an election may take five seconds, however short the recovery timeout is',
   const validityWithWritesEvery = (seconds: number) =>
     outcomeOf([kill(2, 'n1'), restart], (node, at) => node === 'n2' && at % seconds === 0, {
       recoveryTimeoutMs: 1_000,
-    }).judgement?.result.validity;
+    }).result?.validity;
   expect([4, 7].map(validityWithWritesEvery)).toEqual(['valid', 'invalid']);
 });
 
 test('in real time, a miss is unknown', () => {
-  const { judgement } = outcomeOf([kill(2, 'n1'), restart], never, { environment: 'local' });
-  expect(judgement?.items).toMatchObject([{ status: 'not-shown', obstacle: 'stall' }]);
+  const { checklist } = outcomeOf([kill(2, 'n1'), restart], never, { environment: 'local' });
+  expect(checklist).toMatchObject([{ status: 'not-shown', obstacle: 'stall' }]);
 });
 
 const onN2 = (seen: object) => ({ targets: ['n2'], nodes: { n2: { status: 'applied', ...seen } } });
@@ -95,19 +94,19 @@ test.each<[string, readonly Step[]]>([
     [2, 11, 20, 29].map((at, i) => isolate(at, `n${(i % 3) + 1}`)),
   ],
 ])('nothing is owed if %s', (_, steps) => {
-  expect(outcomeOf(steps)).toEqual({ events: [] });
+  expect(outcomeOf(steps)).toEqual(sorted());
 });
 
 test('nothing is owed if a member of the majority has exited', () => {
   const run = scriptedRun([kill(2, 'n1'), restart], never, declared);
   const exit = { node: 'n2', at: 1e9, stage: 'operations', code: 1, lastWords: [] } as never;
-  expect(judgeMajority({ ...run, exits: [exit] })).toEqual({ events: [] });
+  expect(sorted(judgeMajority({ ...run, exits: [exit] }))).toEqual(sorted());
 });
 
 test('nothing is owed if no client tried a write on the node that may lead', () => {
-  expect(outcomeOf([kill(2, 'n1'), restart], (node) => (node === 'n3' ? undefined : false))).toEqual({
-    events: [],
-  });
+  expect(outcomeOf([kill(2, 'n1'), restart], (node) => (node === 'n3' ? undefined : false))).toEqual(
+    sorted(),
+  );
 });
 
 test.each([
@@ -123,6 +122,6 @@ test.each([
   const timeout = { time: (second + 15) * 1e9, error: { code: 'timeout' } };
   const ops = [...timeline.history].map((op) => (op.type === 'fail' ? { ...op, ...timeout } : op));
   const history = History.of(ops.toSorted((a, b) => a.time - b.time).map((op, index) => ({ ...op, index })));
-  const { judgement } = judgeMajority(judgedRun(plan, history, { exits: [] }, false));
-  expect(judgement?.result.validity).toBe(validity);
+  const { result } = sorted(judgeMajority(judgedRun(plan, history, { exits: [] }, false)));
+  expect(result?.validity).toBe(validity);
 });

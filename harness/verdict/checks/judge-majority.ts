@@ -1,7 +1,8 @@
 // Checks that a healthy majority acknowledges a write within the recovery timeout.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { excused } from '../../../checkers/excused-event.ts';
+import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
@@ -9,14 +10,15 @@ import type { ActivityScope } from '../../../checkers/raft/activity.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
 import { passedOnField, refusingNodes } from '../../facts/refusals.ts';
-import type { JudgedRun } from '../excuses/excuse.ts';
-import { excuseOutage, type Ruling } from '../excuses/excuses.ts';
-import { majorityOutage, undeclaredMajority } from '../excuses/listed-excuses.ts';
+import type { JudgedRun, Ruling } from '../excuses/excuse.ts';
+import { excuseOutage } from '../excuses/excuses.ts';
 import { allowedStall } from '../excuses/outage-excuses.ts';
-import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
 import { isAnswer } from '../laps/call-errors.ts';
 import { majorityCheck, majoritySignature as signature } from '../signatures.ts';
+import type { CheckedRun } from './check.ts';
 import { type HealthyPeriod, healthyPeriods } from './healthy-periods.ts';
+import { asOneCheck, excusedEvent, itemOfFailure, nothingToSay, type Outcome, withItems } from './outcome.ts';
+import { withActivity } from './stall-activity.ts';
 
 interface Outage {
   readonly period: HealthyPeriod;
@@ -26,20 +28,24 @@ interface Outage {
   readonly attempts: number;
 }
 
-export interface MajorityOutcome {
-  readonly judgement?: Judgement;
-  /** The outage that the judgement is about. */
+interface MajorityOutcome extends Outcome {
+  /** The outage that it is about. */
   readonly stall?: ActivityScope;
-  readonly events?: readonly ExcusedEvent[];
 }
 
 /** A recovery timeout may have been chosen without an election in mind. */
 export const minTimeoutMs = 5_000;
 
+export function checkMajority(run: CheckedRun, earlier: Required<Outcome>): Outcome {
+  // A system that never recovered is reported as that.
+  if (earlier.parts[liveness]?.validity === 'invalid') return nothingToSay;
+  return withActivity(judgeMajority(run), majorityCheck, run.raftFindings);
+}
+
 /** Says nothing about a run in which no such period outlasted the timeout. Only the periods that end before `endTime` count. */
 export function judgeMajority(run: JudgedRun, endTime = Infinity): MajorityOutcome {
   const { recoveryTimeoutMs, nodesAvailableWithMajority: declaring = [] } = run.plan;
-  if (recoveryTimeoutMs === undefined) return {};
+  if (recoveryTimeoutMs === undefined) return nothingToSay;
   const timeoutNanos = Math.max(minTimeoutMs, recoveryTimeoutMs) * nanosPerMs;
   const isDeclared = ({ down, cutOff }: HealthyPeriod): boolean =>
     declaring.length > 0 && [...down, ...cutOff].every((node) => declaring.includes(node));
@@ -54,19 +60,27 @@ export function judgeMajority(run: JudgedRun, endTime = Infinity): MajorityOutco
   if (owed !== undefined) return judgeOutage(owed, timeoutNanos, run);
   const undeclared = outages.find(({ period }) => waiverOf(period, run) === undefined);
   if (undeclared !== undefined) return judgeOutage(undeclared, timeoutNanos, run, undeclaredOutage);
-  const events = outages.flatMap((each) =>
-    excusedEvent(signature, briefText(each), { ...majorityOutage, reason: waiverOf(each.period, run) ?? '' }),
+  const events = outages.map((each) =>
+    excused({
+      excuse: 'majority-outage',
+      level: 'detail',
+      signature,
+      sentence: briefText(each),
+      reason: waiverOf(each.period, run) ?? '',
+    }),
   );
   const served = periods.filter((period) => isDeclared(period) && hasServedWithoutOthers(period, run));
   const [first] = served;
-  if (first === undefined) return { events };
+  if (first === undefined) return { items: events };
   const summary = `writes were acknowledged while ${sidesText(first)}`;
   const evidence = { count: served.length, unit: 'cases' } as const;
-  return { judgement: asOneCheck(majorityCheck, { validity: 'valid', summary }, evidence), events };
+  return withItems(asOneCheck(majorityCheck, { validity: 'valid', summary }, evidence), events);
 }
 
 const undeclaredOutage: Ruling = {
-  ...undeclaredMajority,
+  id: 'undeclared-majority',
+  level: 'detail',
+  effect: 'stall',
   reason:
     'the store may need one particular node; set `fixedPrimary: true` in the adapter if it does, and otherwise `availableWithMajority` to true or false',
 };
@@ -85,7 +99,7 @@ export function settledOutage(run: JudgedRun): string | undefined {
   if (mayYetBeExcused(run)) return undefined;
   // A period must be over, because an exit of one of its nodes voids all of it.
   const { history } = run.timeline;
-  const result = judgeMajority(run, history.time(history.length - 1)).judgement?.result;
+  const result = judgeMajority(run, history.time(history.length - 1)).parts?.[majorityCheck];
   return result?.validity === 'invalid' ? result.summary : undefined;
 }
 
@@ -136,14 +150,14 @@ function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun, doubt
   const ruling = excuse?.id === allowedStall.id ? excuse : (doubt ?? excuse);
   const events = excusedEvent(signature, sentence, ruling);
   // Unlike after a stall at the end of a run, everything else has been checked.
-  if (ruling?.id === allowedStall.id) return { events };
+  if (ruling?.id === allowedStall.id) return { items: events };
   const item = itemOfFailure({ kind: 'check', name: majorityCheck }, sentence, ruling);
   const violations = [{ name: signature, sentence, time: outage.from + timeoutNanos }];
   const result: CheckResult = ruling
     ? { validity: 'unknown', summary: item.detail }
     : { validity: 'invalid', summary: sentence, violations };
   const stall = { nodes: outage.period.majority, from: outage.from, to: outage.to };
-  return { judgement: { name: majorityCheck, result, items: [item] }, stall, events };
+  return { parts: { [majorityCheck]: result }, items: [item, ...events], stall };
 }
 
 function briefText({ period, from, to }: Outage): string {

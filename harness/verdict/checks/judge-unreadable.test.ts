@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import { judgedRun } from '../check-run.ts';
+import { unreadableCheck } from '../signatures.ts';
 import { judgeUnreadable, readsToRepeat } from './judge-unreadable.ts';
+import { sorted } from './outcome.fixture.ts';
 
 type Entry = readonly [seconds: number, call: Call & { node?: string }, type: Op['type']];
 
@@ -32,7 +34,7 @@ function runOf(entries: readonly Entry[], environment = 'sim') {
 
 test('an acknowledged key that only gives errors is lost, and is read again until then', () => {
   const run = runOf([[1, write, 'ok'], ...failingFor(30)]);
-  expect(judgeUnreadable(run)?.result).toMatchObject({
+  expect(judgeUnreadable(run)?.parts?.[unreadableCheck]).toMatchObject({
     validity: 'invalid',
     summary: expect.stringMatching(/all 2 reads of "a" failed for 30 s.*checksum mismatch/),
   });
@@ -51,7 +53,7 @@ test.each([
   ['after a short wait', 3, 'sim'],
 ])('it is unknown %s', (_, seconds, environment) => {
   const run = runOf([[1, write, 'ok'], ...failingFor(seconds)], environment);
-  expect(judgeUnreadable(run)?.items).toMatchObject([{ status: 'not-shown', obstacle: 'stall' }]);
+  expect(sorted(judgeUnreadable(run)).checklist).toMatchObject([{ status: 'not-shown', obstacle: 'stall' }]);
 });
 
 test.each<[string, Entry[]]>([
@@ -85,7 +87,9 @@ const failsOnN2: Entry[] = [
 
 test('a node that serves other reads must return the key too', () => {
   expect(readsToRepeat(runOf(failsOnN2)).map(({ call }) => call.key)).toEqual(['a', 'b']);
-  expect(judgeUnreadable(runOf([...failsOnN2, [12, on('n2', 'b'), 'ok']]))?.result).toMatchObject({
+  expect(
+    judgeUnreadable(runOf([...failsOnN2, [12, on('n2', 'b'), 'ok']]))?.parts?.[unreadableCheck],
+  ).toMatchObject({
     validity: 'invalid',
     summary: expect.stringContaining('reads of "a" on n2 failed'),
   });

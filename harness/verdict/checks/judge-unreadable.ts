@@ -1,5 +1,6 @@
 // Checks that the healed store returns the data that it has acknowledged. A key that only gives errors is as lost as a missing one.
 
+import { actions } from '../../../checkers/actions/steps.ts';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { readsFrom, unreadableKeys } from '../../../checkers/evidence/unreadable-keys.ts';
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
@@ -10,9 +11,11 @@ import { clientNodes } from '../../core/roles.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { excuseOutage } from '../excuses/excuses.ts';
-import { excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
 import { errorOf } from '../laps/call-errors.ts';
 import { unreadableSignature as signature, unreadableCheck } from '../signatures.ts';
+import type { CheckedRun } from './check.ts';
+import { hasRecovered } from './check-recovery.ts';
+import { excusedEvent, itemOfFailure, nothingToSay, type Outcome } from './outcome.ts';
 
 export interface RepeatedRead {
   readonly call: Call;
@@ -65,8 +68,14 @@ function findUnreadable({ timeline }: JudgedRun): readonly Unreadable[] {
   });
 }
 
+export function checkReadable(run: CheckedRun): Outcome {
+  // A system that never recovered is reported as that.
+  if (!hasRecovered(run) || run.checker.name === actions) return nothingToSay;
+  return judgeUnreadable(run) ?? nothingToSay;
+}
+
 /** Undefined unless all final reads of some acknowledged key have failed. */
-export function judgeUnreadable(run: JudgedRun): Judgement | undefined {
+export function judgeUnreadable(run: JudgedRun): Outcome | undefined {
   const { recoveryTimeoutMs } = run.plan;
   // Only a run that waits for its recovery repeats its reads.
   if (run.isPartial || recoveryTimeoutMs === undefined) return undefined;
@@ -83,7 +92,7 @@ export function judgeUnreadable(run: JudgedRun): Judgement | undefined {
     const node = lastAnswered?.node;
     const subject = `${plural(reads.length, 'read')}${keysText([...failures.keys()])}${node ? ` on ${node}` : ''}`;
     const sentence = `${signature}: after the last heal, all ${subject} failed for ${Math.floor(ms / 1000)} s, the last with: ${errorOf(last)}; ${advice}`;
-    return judgement(sentence, last.time, { node, isCutShort: ms < recoveryTimeoutMs / 2 }, run);
+    return outcomeOf(sentence, last.time, { node, isCutShort: ms < recoveryTimeoutMs / 2 }, run);
   }
   return undefined;
 }
@@ -95,12 +104,12 @@ function keysText([key, ...others]: readonly string[]): string {
   return ` of ${key}${others.length === 0 ? '' : ` and ${plural(others.length, 'other key')}`}`;
 }
 
-function judgement(
+function outcomeOf(
   sentence: string,
   time: number,
   { node, isCutShort }: { readonly node: string | undefined; readonly isCutShort: boolean },
   run: JudgedRun,
-): Judgement {
+): Outcome {
   const conditions = run.nodeReturns?.find((each) => each.node === node)?.conditions;
   const nodes = node === undefined ? clientNodes(run.plan) : [node];
   const ruling = excuseOutage({ nodes, conditions, isCutShort }, run);
@@ -108,5 +117,8 @@ function judgement(
   const result: CheckResult = ruling
     ? { validity: ruling.effect === 'valid' ? 'valid' : 'unknown', summary: item.detail }
     : { validity: 'invalid', summary: sentence, violations: [{ name: signature, sentence, time }] };
-  return { name: unreadableCheck, result, items: [item], excused: excusedEvent(signature, sentence, ruling) };
+  return {
+    parts: { [unreadableCheck]: result },
+    items: [item, ...excusedEvent(signature, sentence, ruling)],
+  };
 }

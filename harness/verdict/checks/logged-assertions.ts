@@ -1,9 +1,19 @@
-// Converts the failed assertions in the nodes' logs to the SDKs' form. A server may catch such an error and keep running.
+// Checks the store's own assertions: those that it reports through an SDK, and those that fail in its logs.
 
 import { kindOfError } from '../../core/error-kind.ts';
-import type { Assertion } from '../../facts/assertions.ts';
+import { type Assertion, assertionChecker } from '../../facts/assertions.ts';
 import type { RecordedFacts } from '../../facts/recorded-facts.ts';
+import type { CheckedRun } from './check.ts';
+import { nothingToSay, type Outcome } from './outcome.ts';
+import { selfCounted } from './run-checker.ts';
 
+export async function checkAssertions(run: CheckedRun): Promise<Outcome> {
+  const assertions = [...(run.assertions ?? []), ...loggedAssertions(run)];
+  if (assertions.length === 0) return nothingToSay;
+  return selfCounted(assertionChecker(assertions, run.plan.allow ?? []), run);
+}
+
+/** A server may catch such an error and keep running. */
 export function loggedAssertions({
   loggedExceptions = [],
 }: Pick<RecordedFacts, 'loggedExceptions'>): readonly Assertion[] {

@@ -5,7 +5,7 @@ import { notShown, violated } from '../../../checkers/checklist.ts';
 import { liveness, recoveryGoal } from '../../../checkers/faults/liveness.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import type { RecordedChecks } from '../../facts/recorded-facts.ts';
-import { asItems, type Judgement } from '../judgement.ts';
+import { asItems, type Outcome, withItems } from './outcome.ts';
 import { nodesCheck, type Recovery } from './recovery.ts';
 
 export function withRecordedRecovery(recovery: Recovery, recorded: RecordedChecks): Recovery {
@@ -17,12 +17,12 @@ export function withRecordedRecovery(recovery: Recovery, recorded: RecordedCheck
   };
 }
 
-function recordedStall({ excused = [], ...result }: CheckResult): Judgement | undefined {
+function recordedStall({ excused = [], ...result }: CheckResult): Outcome | undefined {
   if (result.validity === 'valid') return undefined;
   const item = (result.validity === 'invalid' ? violated : notShown)(recoveryGoal, result.summary);
-  return { name: liveness, result, items: [item], excused };
+  return { parts: { [liveness]: result }, items: [item, ...excused] };
 }
 
-function recordedNodes({ excused = [], ...result }: CheckResult): Judgement {
-  return { ...asItems(nodesCheck, result, oneRun), excused };
+function recordedNodes({ excused = [], ...result }: CheckResult): Outcome {
+  return withItems(asItems(nodesCheck, result, oneRun), excused);
 }

@@ -3,9 +3,9 @@ import { History } from '../../../checkers/history/history.ts';
 import type { JudgedPlan, RecordedFacts } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
-import { levelOf } from '../excuses/excuses.ts';
 import { uncheckedFollowers } from '../notes/unchecked-followers.ts';
 import { nodeFailure, slowFailure } from './end-failures.ts';
+import { sorted } from './outcome.fixture.ts';
 import { judgeRecovery } from './recovery.ts';
 
 const nemesis = (f: string, status: string, evidence = {}) => [
@@ -28,7 +28,7 @@ it.each([
     ...write('fail', seconds),
   ]);
   const { stall } = judgeRecovery(judgedRun(plan, history, { exits: [] }, true));
-  expect(stall?.items[0]?.obstacle).toBe(obstacle);
+  expect(sorted(stall).checklist[0]?.obstacle).toBe(obstacle);
 });
 
 const partial = { failures: 9, calls: 20, kind: 'boom' };
@@ -89,7 +89,7 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
   const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
   const run = judgedRun({ ...plan, ...more }, history, { exits: [], nodeReturns, ...facts }, false);
   const { nodes } = judgeRecovery(run, [failure]);
-  expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
+  expect([sorted(nodes).checklist[0]?.status, sorted(nodes).excused[0]?.excuse]).toEqual([status, excuse]);
 });
 
 const followerStays = { control: { failures: [], errorShares: { 'a node lacks committed entries': 1 } } };
@@ -108,8 +108,10 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   };
   const history = History.of(nemesis('kill', 'applied'));
   const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'], ...more }, history, seen, false));
-  expect(nodes?.items[0]?.detail).toContain('n1 did not catch up: it stayed at index 205 for 600 s');
-  expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
+  expect(sorted(nodes).checklist[0]?.detail).toContain(
+    'n1 did not catch up: it stayed at index 205 for 600 s',
+  );
+  expect([sorted(nodes).checklist[0]?.status, sorted(nodes).excused[0]?.excuse]).toEqual([status, excuse]);
 });
 
 it.each([
@@ -126,7 +128,7 @@ it.each([
   };
   const history = History.of(nemesis('kill', 'applied'));
   const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'] }, history, seen, false));
-  expect(nodes?.items).toMatchObject([{ status, detail: expect.stringContaining(text) }]);
+  expect(sorted(nodes).checklist).toMatchObject([{ status, detail: expect.stringContaining(text) }]);
 });
 
 function uncheckedOf(follower: object, call = 'kill', more: Partial<JudgedPlan> = {}, behind: string[] = []) {
@@ -153,7 +155,7 @@ it.each<[string, string, Partial<JudgedPlan>, string[], string[]]>([
 
 it('a recording that ended early holds nothing against a follower', () => {
   const { items, events } = uncheckedOf({ source: 'messages', cutOffReason: 'there were too many' });
-  expect([items, events.map(levelOf)]).toEqual([[], ['warning']]);
+  expect([items, events.map(({ level }) => level)]).toEqual([[], ['warning']]);
 });
 
 const withSlowControl = (ms: number) => ({
@@ -174,6 +176,6 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
   const run = judgedRun({ ...plan, ...more }, history, { exits: [], nodeReturns, ...facts }, false);
   const { nodes } = judgeRecovery(run, [slowFailure({ node: 'n1', f: 'write', usualMs: 3, ms: 3_000 })]);
-  expect(nodes?.result.violations?.[0]?.name).toBe(status === 'violated' ? 'node (slow)' : undefined);
-  expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
+  expect(sorted(nodes).result?.violations?.[0]?.name).toBe(status === 'violated' ? 'node (slow)' : undefined);
+  expect([sorted(nodes).checklist[0]?.status, sorted(nodes).excused[0]?.excuse]).toEqual([status, excuse]);
 });

@@ -7,14 +7,14 @@ import { noEvidence } from '../../../checkers/item-evidence.ts';
 import { clientNodes } from '../../core/roles.ts';
 import type { NodeReturn } from '../../facts/recorded-facts.ts';
 import { withoutFaults } from '../excuses/end-excuses.ts';
-import { type JudgedRun, withUsed } from '../excuses/excuse.ts';
-import { excuseEndFailure, excuseOutage, type Ruling } from '../excuses/excuses.ts';
+import { type JudgedRun, type Ruling, withUsed } from '../excuses/excuse.ts';
+import { excuseEndFailure, excuseOutage } from '../excuses/excuses.ts';
 import { withPowerDamage } from '../excuses/power-damage.ts';
 import { restartsOf } from '../excuses/restarts.ts';
-import { excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
 import { isOpen } from '../laps/lost-services.ts';
 import { failuresAtEnd } from './end-failures.ts';
 import { type Failure, hang } from './failure.ts';
+import { excusedEvent, itemOfFailure, type Outcome } from './outcome.ts';
 
 /** The name of the check of single nodes, and of its kind of violation. */
 export const nodesCheck = 'nodes';
@@ -30,8 +30,8 @@ export const nodeGoal = (name: string): Goal => ({ kind: 'node', name });
 
 export interface Recovery {
   /** Present if no node accepted a write. */
-  readonly stall?: Judgement | undefined;
-  readonly nodes?: Judgement | undefined;
+  readonly stall?: Outcome | undefined;
+  readonly nodes?: Outcome | undefined;
   /** The nodes that did not catch up. */
   readonly behind: readonly string[];
   /** Why work that is late at the end of the run is no violation. */
@@ -130,18 +130,18 @@ function isNeeded(node: string, run: JudgedRun): boolean {
   return withUsed([node], run).some((each) => reached.includes(each));
 }
 
-function judgeStall({ detail, evidence }: Failure, ruling: Ruling | undefined): Judgement {
+function judgeStall({ detail, evidence }: Failure, ruling: Ruling | undefined): Outcome {
   const item = itemOfFailure(recoveryGoal, detail, ruling);
   const seen = { summary: item.detail, details: { ...evidence } };
   const result: CheckResult = ruling
     ? { validity: 'unknown', ...seen, lacks: [{ of: 'recovery' }] }
     : { validity: 'invalid', ...seen };
   const excused = excusedEvent('did not recover', `the system ${detail}`, ruling);
-  return { name: liveness, result, items: [item], excused };
+  return { parts: { [liveness]: result }, items: [item, ...excused] };
 }
 
 /** `isPartOfStall`: the whole cluster has stalled, which is the violation to report. */
-function judgeNodes(returns: readonly ReturnType<typeof judgeReturn>[], isPartOfStall: boolean): Judgement {
+function judgeNodes(returns: readonly ReturnType<typeof judgeReturn>[], isPartOfStall: boolean): Outcome {
   const items = returns.map(({ item }) => item);
   const open = items.flatMap(({ status, detail }) => (status === 'met' ? [] : detail));
   const down = returns.filter(({ state }) => state !== 'back').map(({ node }) => node);
@@ -160,5 +160,5 @@ function judgeNodes(returns: readonly ReturnType<typeof judgeReturn>[], isPartOf
     violations.length > 0 && !isPartOfStall
       ? { validity: 'invalid', summary, violations, details }
       : { validity: open.length === 0 ? 'valid' : 'unknown', summary, details };
-  return { name: nodesCheck, result, items, excused: returns.flatMap(({ excused }) => excused) };
+  return { parts: { [nodesCheck]: result }, items: [...items, ...returns.flatMap(({ excused }) => excused)] };
 }

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { writeOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import { judgedRun } from '../check-run.ts';
-import { refusedAdditions } from './refused-additions.ts';
+import { sorted } from './outcome.fixture.ts';
+import { checkAdditions } from './refused-additions.ts';
 
 function detailsAfter(f: string, types: readonly ('ok' | 'fail')[]) {
   const ops = types.flatMap((type, time) => {
@@ -15,7 +16,8 @@ function detailsAfter(f: string, types: readonly ('ok' | 'fail')[]) {
     environment: 'sim',
     additions: ['write-once-keys', 'deletes'],
   } as const;
-  return refusedAdditions(judgedRun(plan, History.of(ops), { exits: [] }, false)).map(({ detail }) => detail);
+  const run = judgedRun(plan, History.of(ops), { exits: [] }, false);
+  return sorted(checkAdditions(run)).checklist.map(({ detail }) => detail);
 }
 
 test.each([

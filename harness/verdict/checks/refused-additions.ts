@@ -2,12 +2,24 @@
 
 import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
 import { countDeletes } from '../../../checkers/objects/register/deleted-keys.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import { adds } from '../../facts/additions.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { minRefusals, refusesAddedKeys } from '../notes/added-keys-advice.ts';
+import { uncheckedDeletes } from '../notes/unchecked-deletes.ts';
+import type { Outcome } from './outcome.ts';
 
-export function refusedAdditions(run: JudgedRun): readonly CountedItem[] {
-  return run.isPartial ? [] : [...refusedKeys(run), ...refusedDeletes(run)];
+export function checkAdditions(run: JudgedRun): Outcome {
+  const refused = run.isPartial ? [] : [...refusedKeys(run), ...refusedDeletes(run)];
+  return { items: [...refused, ...uncheckedDeletes(run), ...turnedOff(run)] };
+}
+
+function turnedOff({ plan }: JudgedRun): readonly UncheckedItem[] {
+  // A run that does not stop early checks no less.
+  const names = (plan.turnedOff ?? []).filter((name) => name !== 'raft-stop');
+  return names.map((name) =>
+    unchecked({ level: 'detail', name: `the addition ${name}`, why: '--without turns it off' }),
+  );
 }
 
 function refusedKeys({ plan, timeline }: JudgedRun): readonly CountedItem[] {

@@ -1,8 +1,10 @@
-import { assert, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { cluster } from '../../../checkers/raft/cluster.fixture.ts';
-import { raftFindingsOf } from '../raft/judge-raft.ts';
+import { raftFindingsOf } from '../raft/raft-findings.ts';
 import { kill, nodes, scriptedRun } from '../scripted-run.fixture.ts';
+import { majorityCheck } from '../signatures.ts';
 import { judgeMajority } from './judge-majority.ts';
+import { sorted } from './outcome.fixture.ts';
 import { withActivity } from './stall-activity.ts';
 
 test('a stall keeps its signature, and ends with the messages of its own period', () => {
@@ -16,13 +18,14 @@ test('a stall keeps its signature, and ends with the messages of its own period'
   const events = raft.events.map((event, i) =>
     i < healthy ? event : { ...event, time: (22.5 + i - healthy) * 1e9 },
   );
-  const { judgement } = judgeMajority(run);
-  assert(judgement);
-  const sentence = `${judgement.result.summary}; meanwhile, n2 asked n3 for 2 votes (all granted), but no node sent an append`;
+  const outcome = judgeMajority(run);
+  const sentence = `${sorted(outcome).result?.summary}; meanwhile, n2 asked n3 for 2 votes (all granted), but no node sent an append`;
   expect(
-    withActivity(judgement, raftFindingsOf({ source: 'network', events }, run, undefined)),
+    sorted(
+      withActivity(outcome, majorityCheck, raftFindingsOf({ source: 'network', events }, run, undefined)),
+    ),
   ).toMatchObject({
     result: { summary: sentence, violations: [{ name: 'a healthy majority served nothing', sentence }] },
-    items: [{ detail: sentence }],
+    checklist: [{ detail: sentence }],
   });
 });

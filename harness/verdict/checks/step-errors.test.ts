@@ -6,7 +6,8 @@ import type { Op } from '../../../checkers/history/operation.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
-import { asItems } from '../judgement.ts';
+import { sorted } from './outcome.fixture.ts';
+import { asItems } from './outcome.ts';
 import { withOpenCalls } from './step-errors.ts';
 
 const steps = [
@@ -57,7 +58,7 @@ it.each([
   ['healthy final live+ safe+ recheck suite!', 'the quiet time'],
   ['healthy final live!', 'held later'],
 ])('excuses the error in %s', async (script, reason) => {
-  expect(await judge(script)).toMatchObject({
+  expect(sorted(await judge(script))).toMatchObject({
     result: { validity: 'valid' },
     excused: expect.arrayContaining([
       expect.objectContaining({
@@ -78,8 +79,8 @@ it.each([
   'healthy act# final',
   'healthy act@n2+ act@n2+ act@n2+ act@n2+ act@n2+ final live@n2!',
 ])('does not excuse the error in %s', async (script) => {
-  const { result, items, excused } = await judge(script);
+  const { result, checklist, excused } = sorted(await judge(script));
   expect(result).toMatchObject({ validity: 'unknown', summary: expect.stringMatching(/seat 7|an object/) });
-  expect(items.filter(({ status }) => status !== 'met')).toMatchObject([{ obstacle: 'stall' }]);
-  expect(excused?.filter(({ excuse }) => excuse !== 'outage-error')).toEqual([]);
+  expect(checklist.filter(({ status }) => status !== 'met')).toMatchObject([{ obstacle: 'stall' }]);
+  expect(excused.filter(({ excuse }) => excuse !== 'outage-error')).toEqual([]);
 });

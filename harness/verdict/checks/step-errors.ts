@@ -17,9 +17,9 @@ import { kindOfError } from '../../core/error-kind.ts';
 import type { JudgedRun, OpenCall } from '../excuses/excuse.ts';
 import { excuseOpenCall } from '../excuses/excuses.ts';
 import { minHealthyActions } from '../excuses/open-call-excuses.ts';
-import { excusedEvent, type Judgement, withOpenItems } from '../judgement.ts';
 import { errorKind, errorOf } from '../laps/call-errors.ts';
 import { failuresAtEnd } from './end-failures.ts';
+import { excusedEvent, type Outcome, withItems, withOpenItems } from './outcome.ts';
 
 const maxMessageLength = 200;
 const outageCodes = ['store-error', 'timeout', 'no-client'];
@@ -31,13 +31,13 @@ interface SeenCall extends OpenCall {
   readonly advice?: string;
 }
 
-/** Adds them to the judgement of the workload `actions`. One without an excuse leaves its step not shown. */
-export function withOpenCalls(judgement: Judgement, steps: readonly Step[], run: JudgedRun): Judgement {
+/** Adds them to the outcome of the workload `actions`. One without an excuse leaves its step not shown. */
+export function withOpenCalls(outcome: Outcome, steps: readonly Step[], run: JudgedRun): Outcome {
   const ops = [...run.timeline.history];
-  const excused: ExcusedEvent[] = [...(judgement.excused ?? [])];
+  const excused: ExcusedEvent[] = [];
   const open = new Map<string, CountedItem>();
   const metSteps = steps.filter((step) =>
-    judgement.items.some(({ name, status }) => name === step.name && status === 'met'),
+    outcome.items.some((item) => item.status === 'met' && item.name === step.name),
   );
   const errors = [...outageErrors(ops, metSteps, run), ...unrecognizedErrors(ops, steps, run)];
   for (const call of [...errors, ...unfinishedCalls(ops, steps)]) {
@@ -48,7 +48,7 @@ export function withOpenCalls(judgement: Judgement, steps: readonly Step[], run:
     if (ruling === undefined && !open.has(step.name))
       open.set(step.name, notShown(goalOf(step), `${sentence}${advice}`, 'stall'));
   }
-  return withOpenItems({ ...judgement, excused }, [...open.values()]);
+  return withOpenItems(withItems(outcome, excused), [...open.values()]);
 }
 
 /** Outages under faults are what a run expects, so only the others are events. */

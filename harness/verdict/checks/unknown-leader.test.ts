@@ -1,24 +1,19 @@
 import { expect, test } from 'vitest';
 import { isolate, scriptedRun } from '../scripted-run.fixture.ts';
-import { judgeLeaderTargets } from './unknown-leader.ts';
+import { leaderTargets } from './unknown-leader.ts';
 
 const named = { targets: [{ name: 'partition:leader', fault: 'partition', value: 'leader' }] };
 const outcomeOf = (leaderBasis: string, plan: object) =>
-  judgeLeaderTargets(
-    scriptedRun([isolate(2, 'n1', { leaderBasis })], () => true, plan),
-    [],
-  );
+  leaderTargets(scriptedRun([isolate(2, 'n1', { leaderBasis })], () => true, plan));
 
 test('a leader that the user has named must be found', () => {
   expect(outcomeOf('none', named)).toMatchObject({
-    items: [
-      { name: 'partition:leader', status: 'not-shown', detail: expect.stringContaining('add `leads`') },
-    ],
-    events: [],
+    open: [{ name: 'partition:leader', status: 'not-shown', detail: expect.stringContaining('add `leads`') }],
+    gaps: [],
   });
-  expect(outcomeOf('traffic', named)).toEqual({ items: [], events: [] });
+  expect(outcomeOf('traffic', named)).toEqual({ open: [], gaps: [] });
 });
 
 test('one that Faultline has chosen is only listed', () => {
-  expect(outcomeOf('none', {})).toMatchObject({ items: [], events: [{ excuse: 'unknown-leader' }] });
+  expect(outcomeOf('none', {})).toMatchObject({ open: [], gaps: [{ name: 'partition on the leader' }] });
 });

@@ -1,19 +1,21 @@
 // Finds the faults that aimed at the leader and hit a random node, because nothing ever showed which node leads.
 
 import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
-import type { LeaderLine } from '../../facts/leader-claims.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { unknownLeader } from '../excuses/listed-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
+import type { CheckedRun } from './check.ts';
 
 const reason = 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
 
 /** A target that the user named is not shown. One that Faultline chose is only listed. */
-export function judgeLeaderTargets(
-  { plan, timeline }: JudgedRun,
-  leaders: readonly LeaderLine[],
-): { readonly items: readonly CountedItem[]; readonly events: readonly ExcusedEvent[] } {
+export function leaderTargets({
+  plan,
+  timeline,
+  leaderLines: leaders = [],
+}: JudgedRun & Pick<CheckedRun, 'leaderLines'>): {
+  readonly open: readonly CountedItem[];
+  readonly gaps: readonly UncheckedItem[];
+} {
   // Between two leaders, there is none to aim at even with `leads`.
   const faults = leaders.some(({ node }) => node !== undefined) ? [] : plan.faults;
   const unaimed = faults.flatMap(({ name, from }) => {
@@ -26,16 +28,11 @@ export function judgeLeaderTargets(
     ({ fault, name }) => unaimed.includes(fault) && name.endsWith(':leader'),
   );
   return {
-    items: named.map(({ name }) =>
+    open: named.map(({ name }) =>
       notShown({ kind: 'target', name }, `${name} hit a random node, because ${reason}`),
     ),
-    events: unaimed
+    gaps: unaimed
       .filter((name) => !named.some(({ fault }) => fault === name))
-      .flatMap((name) =>
-        excusedEvent(`${name} on the leader`, `${name} on the leader was not checked: it hit a random node`, {
-          ...unknownLeader,
-          reason,
-        }),
-      ),
+      .map((name) => unchecked({ level: 'warning', name: `${name} on the leader`, why: reason })),
   };
 }

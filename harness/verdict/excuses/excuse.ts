@@ -2,7 +2,6 @@
 
 import type { Wait } from '../../../checkers/actions/doubts.ts';
 import type { Step } from '../../../checkers/actions/steps.ts';
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import type { RemarkLevel } from '../../../checkers/remark.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { ExitCondition, JudgedPlan, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
@@ -73,7 +72,7 @@ export interface ExcuseText {
 
 export interface Excuse {
   readonly id: string;
-  readonly level: RemarkLevel | ((event: ExcusedEvent) => RemarkLevel);
+  readonly level: RemarkLevel;
   readonly text: ExcuseText;
   /** `valid`, the default: the run can pass. `unknown`: it cannot, but a campaign's other trials can make up for it, so it is only for bad luck and for what the user has declared. `stall`: they cannot. */
   readonly effect?: 'valid' | 'unknown' | 'stall';
@@ -81,6 +80,11 @@ export interface Excuse {
   readonly outage?: Rule<Outage>;
   readonly openCall?: Rule<OpenCall>;
   readonly endFailure?: Rule<EndFailure>;
+}
+
+/** Why one event is no violation, and what that means for its run. */
+export interface Ruling extends Required<Pick<Excuse, 'id' | 'level' | 'effect'>> {
+  readonly reason: string;
 }
 
 export function has(event: Pick<Outage, 'conditions'>, ...wanted: readonly ExitCondition[]): boolean {

@@ -4,9 +4,10 @@ import type { Json } from '../../../checkers/json.ts';
 import type { JudgedPlan, NodeReturn, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
-import { judgeExits } from '../checks/crashes.ts';
-import { harmlessEvents } from '../checks/judge-events.ts';
+import { checkCrashes } from '../checks/crashes.ts';
+import { sorted } from '../checks/outcome.fixture.ts';
 import { judgeRecovery } from '../checks/recovery.ts';
+import { checkShutdowns } from '../checks/shutdowns.ts';
 import { excuseExit, excuseOpenCall, excuseOutage } from './excuses.ts';
 
 type Call = readonly [seconds: number, f: string, evidence: Json];
@@ -65,13 +66,15 @@ function rulings(calls: readonly Call[], exits: readonly RecordedExit[], plan: P
 }
 
 it("an exit during the run's own shutdown is not listed, unless it is a crash", () => {
-  const judged = (facts: object) => judgeExits(runOf([], { exits: [exitAt(1, facts)] }).run, []);
+  const judged = (facts: object) => sorted(checkCrashes(runOf([], { exits: [exitAt(1, facts)] }).run));
   expect(judged({ isRequested: true }).excused).toHaveLength(1);
   expect(judged({ isRequested: true, stage: 'shutdown' })).toMatchObject({
     excused: [],
     result: { validity: 'valid' },
   });
-  expect(judged({ isRequested: true, stage: 'shutdown', signal: 'SIGSEGV' }).result.validity).toBe('invalid');
+  expect(judged({ isRequested: true, stage: 'shutdown', signal: 'SIGSEGV' }).result?.validity).toBe(
+    'invalid',
+  );
 });
 
 describe('a supervised process', () => {
@@ -374,7 +377,7 @@ it('a shutdown that needed SIGKILL is listed', () => {
     [2, 'terminate', on('app')],
   ];
   const { run } = runOf(calls, { hungAtEnd: ['cache'] }, { faults: faultBands(['terminate']) });
-  expect(harmlessEvents(run).map(({ signature }) => signature)).toEqual([
+  expect(sorted(checkShutdowns(run)).excused.map(({ signature }) => signature)).toEqual([
     'db needed SIGKILL',
     'cache needed SIGKILL',
   ]);

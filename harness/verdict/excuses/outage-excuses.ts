@@ -148,20 +148,7 @@ export const disturbedFollower = {
   },
 } as const satisfies Excuse;
 
-export const readOnlyUntilRestart = {
-  id: 'read-only',
-  level: 'detail',
-  effect: 'valid',
-  text: {
-    what: 'Serving reads, but refusing all writes',
-    nodes: 'A store with a node that `disk-full` has reached',
-    howLong: 'Until Faultline restarts that node once, after a quarter of the recovery timeout',
-    why: 'A store may protect its data after an I/O error, until an operator restarts it.',
-  },
-} as const satisfies Excuse;
-
 export const outageExcuses = [
-  readOnlyUntilRestart,
   disturbedFollower,
   {
     id: 'unseen-follower',

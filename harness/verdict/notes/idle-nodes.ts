@@ -2,8 +2,11 @@
 
 import type { History } from '../../../checkers/history/history.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { unchecked } from '../../../checkers/unchecked-item.ts';
 import { clientNodes } from '../../core/roles.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
+import { hasFailedOrStalled, nothingToSay, type Outcome } from '../checks/outcome.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
 import { isAnswer } from '../laps/call-errors.ts';
 
 type Plan = Pick<PlanSummary, 'nodes' | 'roles'>;
@@ -17,11 +20,11 @@ export function idleNodes(plan: Plan, history: History): readonly string[] {
   return [...idle];
 }
 
-export const idleNodesWords = 'never served a client, so no result shows';
-
-/** Undefined if all nodes have served, or none has, which the verdict says. */
-export function idleNodesNote(plan: Plan, history: History): string | undefined {
-  const idle = idleNodes(plan, history);
-  if (idle.length === 0 || idle.length === clientNodes(plan).length) return undefined;
-  return `${list(idle)} ${idleNodesWords} what ${idle.length === 1 ? 'it holds' : 'they hold'}`;
+/** In many correct stores, followers never serve, so it is only a detail. If no node has served, the verdict says so. */
+export function checkIdleNodes({ plan, timeline }: JudgedRun, earlier: Outcome): Outcome {
+  const idle = hasFailedOrStalled(earlier) ? [] : idleNodes(plan, timeline.history);
+  if (idle.length === 0 || idle.length === clientNodes(plan).length) return nothingToSay;
+  const [verb, pronoun] = idle.length === 1 ? ['holds', 'it'] : ['hold', 'they'];
+  const [name, why] = [`what ${list(idle)} ${verb}`, `${pronoun} never served a client`];
+  return { items: [unchecked({ level: 'detail', name, why, isOfOneRun: true })] };
 }

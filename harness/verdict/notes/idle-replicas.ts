@@ -11,10 +11,9 @@ import { isRead } from '../../../checkers/history/reads.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { AcknowledgedWrites } from '../../../checkers/transactions/missing-writes.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
+import { excusedEvent } from '../checks/outcome.ts';
 import { kindWithStaleReads } from '../checks/stale-replicas.ts';
 import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
-import { idleReplica } from '../excuses/listed-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
 
 /** A replica gets this long to reconnect. */
 const graceNanos = nanosPerSecond;
@@ -32,7 +31,12 @@ export function idleReplicas(run: JudgedRun, behindAtEnd: readonly string[]): re
   const { history } = run.timeline;
   const kind = kindWithStaleReads(run.plan);
   if (kind === undefined) return [];
-  const ruling = { ...idleReplica, reason: 'it may have been waiting for a timer instead' };
+  const ruling = {
+    id: 'idle-replica',
+    level: 'detail',
+    effect: 'valid',
+    reason: 'it may have been waiting for a timer instead',
+  } as const;
   const events: ExcusedEvent[] = [];
   for (const pause of pausesAfterHeals(run).slice(-maxPauses)) {
     for (const { node, missing, readAt } of laggingIn(pause, history, kind)) {

@@ -11,8 +11,8 @@ export function killingFaults({ faults }: Pick<JudgedPlan, 'faults'>): readonly 
   return faults.map(({ name }) => name).filter((name) => faultTraits(name).effect === 'kills');
 }
 
-/** Puts that before the summary of a violation, unless a node of a killed role has a file, or the violation came before the first kill. */
-export function withKillsFirst(result: CheckResult, run: JudgedRun): CheckResult {
+/** The killed nodes, unless a node of their role has a file, or the violation came before the first kill. */
+export function killedWithoutFiles(result: CheckResult, run: JudgedRun): readonly NodeName[] {
   const { plan, timeline, nodesWithoutFiles = [] } = run;
   const kills = killingFaults(plan);
   const killed: readonly NodeName[] = plan.nodes.filter((node) => timeline.firstHit(kills, [node]));
@@ -20,11 +20,19 @@ export function withKillsFirst(result: CheckResult, run: JudgedRun): CheckResult
   const peers = killed.flatMap(
     (node) => plan.roles?.find(({ nodes }) => nodes.includes(node))?.nodes ?? plan.nodes,
   );
-  if (killed.length === 0 || !peers.every((node) => nodesWithoutFiles.includes(node))) return result;
+  if (killed.length === 0 || !peers.every((node) => nodesWithoutFiles.includes(node))) return [];
   const injections = plan.faults.filter(({ name }) => kills.includes(name)).flatMap(({ from }) => from);
   const killedAt = timeline.calls.find(({ f }) => injections.includes(f))?.index ?? Infinity;
   const [first] = result.counterexamples ?? [];
-  if (first === undefined || first.culprit < killedAt) return result;
+  return first === undefined || first.culprit < killedAt ? [] : killed;
+}
+
+/** Puts that cause before the summary of a violation. */
+export function withKillsFirst(result: CheckResult, run: JudgedRun): CheckResult {
+  const killed = killedWithoutFiles(result, run);
+  if (killed.length === 0) return result;
+  const { plan } = run;
+  const kills = killingFaults(plan);
   const others = plan.faults.map(({ name }) => name).filter((name) => !kills.includes(name));
   const subject =
     killed.length === 1 ? 'was killed, and has no file in its' : 'were killed, and have no file in their';

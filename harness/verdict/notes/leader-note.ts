@@ -1,15 +1,30 @@
-// Adds a note if faults hit the leader but caused no failover, which a longer fault might have.
+// Warns if faults hit the leader but caused no failover, which a longer fault might have.
 
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { unchecked } from '../../../checkers/unchecked-item.ts';
 import { type LeaderLine, liveClaims } from '../../facts/leader-claims.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { faultTraits } from '../../nemesis/registry.ts';
+import type { CheckedRun } from '../checks/check.ts';
+import { hasFailedOrStalled, nothingToSay, type Outcome } from '../checks/outcome.ts';
 
 const advice = 'raise --nemesis-interval (which lengthens faults) and --time-limit';
 
+export function checkLeaderChange(
+  { plan, timeline, leaderLines = [] }: CheckedRun,
+  earlier: Outcome,
+): Outcome {
+  // Longer faults would not help a cluster that has failed under these.
+  const why = hasFailedOrStalled(earlier)
+    ? undefined
+    : whyNoLeaderChange(plan, timeline.history, leaderLines);
+  if (why === undefined) return nothingToSay;
+  return { items: [unchecked({ level: 'warning', name: 'failover', why, isOfOneRun: true })] };
+}
+
 /** A test with partitions says whether it had a failover anyway. */
-export function leaderNote(
+export function whyNoLeaderChange(
   { nodes, faults }: Pick<PlanSummary, 'nodes' | 'faults'>,
   history: History,
   lines: readonly LeaderLine[],

@@ -2,12 +2,16 @@
 
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
+import { excusedEvent } from '../checks/outcome.ts';
 import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
-import { readOnlyUntilRestart } from '../excuses/outage-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
 
 export function operatorRestarts(run: JudgedRun): readonly ExcusedEvent[] {
-  const ruling = { ...readOnlyUntilRestart, reason: 'a store may refuse writes after an I/O error' };
+  const ruling = {
+    id: 'read-only',
+    level: 'detail',
+    effect: 'valid',
+    reason: 'a store may refuse writes after an I/O error',
+  } as const;
   return run.timeline.calls
     .filter(({ f }) => f === awaitRecoveryCall)
     .flatMap(({ outcome }) => Object.keys(outcome.evidence.started ?? {}))

@@ -4,8 +4,9 @@ import { History, type NewOp } from '../../../checkers/history/history.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
+import { nothingToSay } from '../checks/outcome.ts';
 import { excuseEndFailure } from '../excuses/excuses.ts';
-import { replicationGaps } from './replication-gaps.ts';
+import { checkReplication } from './replication-gaps.ts';
 
 type Events = readonly Omit<NewOp, 'time'>[];
 
@@ -38,7 +39,9 @@ it.each([
     /to n2 .* to n1 while a partition/,
   ],
 ])('replication is not checked if %s', (_, steps, reason) => {
-  expect(replicationGaps(runOf(steps))).toMatchObject([{ reason: expect.stringMatching(reason) }]);
+  expect(checkReplication(runOf(steps), nothingToSay).items).toMatchObject([
+    { why: expect.stringMatching(reason) },
+  ]);
 });
 
 it.each([
@@ -48,12 +51,12 @@ it.each([
   ['over a bridge', [bridge, write('n1', 1), read('n2', 1), heal]],
   ['from an equal write', [write('n3', 1), cut, write('n1', 1), read('n2', 1), heal]],
 ])('a node may get a value %s', (_, steps) => {
-  expect(replicationGaps(runOf(steps))).toEqual([]);
+  expect(checkReplication(runOf(steps), nothingToSay).items).toEqual([]);
 });
 
 it('commits that Raft’s rules have checked show replication', () => {
   const commits = met({ kind: 'rule', name: 'commit-without-majority' }, '', { count: 9, unit: 'cases' });
-  expect(replicationGaps(runOf([write('n1', 1), read('n1', 1)]), [commits])).toEqual([]);
+  expect(checkReplication(runOf([write('n1', 1), read('n1', 1)]), { items: [commits] }).items).toEqual([]);
 });
 
 it('a store that never replicates is not excused for doing so without faults', () => {

@@ -1,16 +1,18 @@
 // Says so if a run would have looked the same for a store that never replicates. An adapter that sends all calls to one node has that
 // effect, and so does a file that the nodes share.
 
-import type { Checklist } from '../../../checkers/checklist.ts';
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { goalKey } from '../../../checkers/checklist.ts';
 import { sidesOf } from '../../../checkers/faults/connectivity.ts';
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
+import { isOnChecklist } from '../../../checkers/items.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { RaftRuleName } from '../../../checkers/raft/rule-names.ts';
+import { unchecked } from '../../../checkers/unchecked-item.ts';
+import { failoverGoal } from '../checks/judge-failover.ts';
+import { nothingToSay, type Outcome } from '../checks/outcome.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { unshownReplication } from '../excuses/listed-excuses.ts';
 import { idleNodes } from './idle-nodes.ts';
 
 const commitRule: RaftRuleName = 'commit-without-majority';
@@ -18,16 +20,26 @@ const commitRule: RaftRuleName = 'commit-without-majority';
 /** Their reads return what was written, as it was written. */
 const plainWorkloads: readonly unknown[] = ['register', 'set'];
 
-/** For a run without a failover. Nodes with roles need not replicate. `raftItems` are those of the check of Raft's rules. */
-export function replicationGaps(run: JudgedRun, raftItems: Checklist = []): readonly ExcusedEvent[] {
+/** A failover shows replication, and nodes with roles need not replicate. */
+export function checkReplication(run: JudgedRun, earlier: Outcome): Outcome {
   const { plan, isPartial } = run;
-  if (isPartial || plan.nodes.length < 2 || plan.roles !== undefined) return [];
+  const checklist = earlier.items.filter(isOnChecklist);
+  if (isPartial || plan.nodes.length < 2 || plan.roles !== undefined) return nothingToSay;
+  if (checklist.some((item) => goalKey(item) === goalKey(failoverGoal))) return nothingToSay;
   // Checked commits show replication even if only the leader serves clients.
-  const hasSeenMessages = raftItems.some(({ name, status }) => name === commitRule && status === 'met');
-  const reason = hasSeenMessages ? describeBypass(run) : whyNotShown(run);
-  if (reason === undefined) return [];
-  const sentence = 'replication was not checked';
-  return [{ excuse: unshownReplication.id, signature: 'replication', sentence, reason, count: 1 }];
+  const hasSeenMessages = checklist.some(
+    ({ kind, name, status }) => kind === 'rule' && name === commitRule && status === 'met',
+  );
+  const why = hasSeenMessages ? describeBypass(run) : whyNotShown(run);
+  if (why === undefined) return nothingToSay;
+  const gap = unchecked({
+    level: 'warning',
+    name: 'replication',
+    why,
+    closedBy: failoverGoal,
+    isInHeadline: true,
+  });
+  return { items: [gap] };
 }
 
 function whyNotShown(run: JudgedRun): string | undefined {

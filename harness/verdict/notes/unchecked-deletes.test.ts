@@ -11,7 +11,7 @@ it.each([
 ])('after %s, deletes are unchecked for the reasons %j', (script, reasons) => {
   const plan = { nodes: ['n1'], faults: [], environment: 'sim', additions: ['deletes'] } as const;
   const run = judgedRun(plan, scripted(script.replaceAll(';', '\n')), { exits: [] }, false);
-  expect(uncheckedDeletes(run).map(({ reason }) => reason)).toEqual(
+  expect(uncheckedDeletes(run).map(({ why }) => why)).toEqual(
     reasons.map((each) => expect.stringContaining(each)),
   );
 });

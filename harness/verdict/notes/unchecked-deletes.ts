@@ -1,21 +1,15 @@
 // Says so if a test should have checked deletes, but its run shows nothing about them.
 
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { countDeletes, type DeleteCounts } from '../../../checkers/objects/register/deleted-keys.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import { adds } from '../../facts/additions.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { unreadDeletes } from '../excuses/listed-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
 
-export function uncheckedDeletes({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {
+export function uncheckedDeletes({ plan, timeline, isPartial }: JudgedRun): readonly UncheckedItem[] {
   if (!adds(plan, 'deletes') || isPartial) return [];
   const counts = countDeletes(timeline.history);
-  return counts.read > 0 ? [] : unchecked(reasonOf(counts));
-}
-
-function unchecked(reason: string): readonly ExcusedEvent[] {
-  return excusedEvent('deletes', 'deletes were not checked', { ...unreadDeletes, reason });
+  return counts.read > 0 ? [] : [unchecked({ level: 'warning', name: 'deletes', why: reasonOf(counts) })];
 }
 
 function reasonOf({ attempted, acknowledged }: DeleteCounts): string {

@@ -1,14 +1,12 @@
 // Names the nodes that were seen neither to catch up nor to stay behind, and says what would show it.
 
 import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import type { UncheckedFollower } from '../../facts/recorded-facts.ts';
 import { nodeGoal } from '../checks/recovery.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { uncheckedFollower } from '../excuses/listed-excuses.ts';
 import { disturbedFollower } from '../excuses/outage-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
 
 /**
  * `behindAtEnd`: the nodes that never caught up, which is reported by itself. A recording that ended early is a gap in the test, and
@@ -17,7 +15,7 @@ import { excusedEvent } from '../judgement.ts';
 export function uncheckedFollowers(
   run: JudgedRun,
   behindAtEnd: readonly string[],
-): { readonly items: readonly CountedItem[]; readonly events: readonly ExcusedEvent[] } {
+): { readonly items: readonly CountedItem[]; readonly events: readonly UncheckedItem[] } {
   const open = (run.uncheckedFollowers ?? []).filter(
     ({ node }) => mustCatchUp(node, run) && !behindAtEnd.includes(node),
   );
@@ -26,7 +24,7 @@ export function uncheckedFollowers(
   const events = [...Map.groupBy(unrecorded, reasonOf)].flatMap(([reason, followers]) => {
     const nodes = run.plan.nodes.filter((name) => followers.some(({ node }) => node === name));
     const subject = `whether ${list(nodes)} caught up after the last heal`;
-    return excusedEvent(subject, `nothing shows ${subject}`, { ...uncheckedFollower, reason });
+    return unchecked({ level: 'warning', name: subject, why: reason });
   });
   return { items, events };
 }

@@ -30,7 +30,7 @@ function eventsOf(outcome: Json, errors: readonly (string | undefined)[]) {
 it('names the errors of a lap that recurring exits kept from being compared', () => {
   const errors = ['closed', 'pool is broken', undefined, 'pool is broken'];
   expect(eventsOf(applied(true), errors)).toMatchObject([
-    { reason: expect.stringMatching(/3 of 4 calls .* pool is broken; closed$/) },
+    { why: expect.stringMatching(/3 of 4 calls .* pool is broken; closed$/) },
   ]);
   expect(eventsOf(applied(false), errors)).toEqual([]);
   expect(eventsOf(applied(true), [undefined])).toEqual([]);
@@ -39,12 +39,12 @@ it('names the errors of a lap that recurring exits kept from being compared', ()
 it('lists what the other nodes replied after a crash, even if it is not the most frequent error', () => {
   const unreached = 'connect ECONNREFUSED 10.0.0.3:7000';
   expect(eventsOf(crashed, [unreached, unreached, 'the session has expired'])).toMatchObject([
-    { reason: expect.stringMatching(/^a node crashed; 3 of 3 calls .*; the session has expired$/) },
+    { why: expect.stringMatching(/^a node crashed; 3 of 3 calls .*; the session has expired$/) },
   ]);
   expect(eventsOf(crashed, [unreached, undefined])).toEqual([]);
 });
 
 it('says how many errors it does not quote', () => {
   const errors = ['full', 'locked', 'stale', 'denied', 'corrupt', 'expired', 'frozen'];
-  expect(eventsOf(crashed, errors)[0]?.reason).toMatch(/corrupt; 2 other errors$/);
+  expect(eventsOf(crashed, errors)[0]?.why).toMatch(/corrupt; 2 other errors$/);
 });

@@ -1,18 +1,16 @@
 // Lists the errors of a closing lap that was not compared with the warm-up, because a node had crashed or kept exiting.
 
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import { crashedReason } from '../../facts/lap-size.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { recurringExits } from '../excuses/listed-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
 import { errorKind, errorOf, isAnswer, isReply } from '../laps/call-errors.ts';
 import { callsBetween, type Ended } from '../laps/ended-calls.ts';
 
-const signature = 'the rate of errors after the faults';
+const name = 'the rate of errors after the faults';
 const maxQuotedErrors = 5;
 
-export function uncomparedLaps({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
+export function uncomparedLaps({ plan, timeline }: JudgedRun): readonly UncheckedItem[] {
   const lap = timeline.calls.findLast(
     ({ outcome }) => outcome.evidence.keepsCrashing === true || outcome.reason === crashedReason,
   );
@@ -24,8 +22,8 @@ export function uncomparedLaps({ plan, timeline }: JudgedRun): readonly ExcusedE
   const isNews = hasCrashed ? failed.some(isReply) : failed.length > 0;
   if (!isNews) return [];
   const cause = hasCrashed ? crashedReason : 'a node kept exiting';
-  const reason = `${cause}; ${failed.length} of ${plural(calls.length, 'call')} in the closing lap failed with: ${quoteErrors(failed)}`;
-  return excusedEvent(signature, `${signature} was not checked`, { ...recurringExits, reason });
+  const why = `${cause}; ${failed.length} of ${plural(calls.length, 'call')} in the closing lap failed with: ${quoteErrors(failed)}`;
+  return [unchecked({ level: 'detail', name, why })];
 }
 
 /** The most frequent error comes first. */

@@ -1,41 +1,37 @@
 // Lists the settings that an adapter was given and never read.
 
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { type Goal, met } from '../../../checkers/checklist.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
+import { unchecked } from '../../../checkers/unchecked-item.ts';
 import type { RecordedFacts } from '../../facts/recorded-facts.ts';
+import type { Outcome } from '../checks/outcome.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { unreadSetting } from '../excuses/listed-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
 
-type SettingFacts = Pick<RecordedFacts, 'unreadSettings'>;
+type SettingFacts = Pick<RecordedFacts, 'readSettings' | 'unreadSettings'>;
 
 /** `reads` are the names that the adapter has read. */
 export function settingFacts(
   { namedSettings = [] }: { namedSettings?: readonly string[] },
   reads: readonly string[],
 ): SettingFacts {
+  const readSettings = namedSettings.filter((name) => reads.includes(name));
   const unreadSettings = namedSettings.filter((name) => !reads.includes(name));
-  return unreadSettings.length > 0 ? { unreadSettings } : {};
+  return {
+    ...(readSettings.length > 0 && { readSettings }),
+    ...(unreadSettings.length > 0 && { unreadSettings }),
+  };
 }
 
-export function unusedSettings(run: SettingFacts & Pick<JudgedRun, 'isPartial'>): readonly ExcusedEvent[] {
-  const { unreadSettings = [], isPartial } = run;
-  if (isPartial) return [];
-  return unreadSettings.flatMap((name) =>
-    excusedEvent(settingSignature(name), `${settingSignature(name)} had no effect`, {
-      ...unreadSetting,
-      reason: 'it had no effect, because the adapter never read it',
-    }),
+/** An adapter may need a setting only in other tests, so one run that reads it is enough. */
+export function checkSettings(run: SettingFacts & Pick<JudgedRun, 'isPartial'>): Outcome {
+  const { readSettings = [], unreadSettings = [], isPartial } = run;
+  const goalOf = (name: string): Goal => ({ kind: 'setting', name });
+  const read = readSettings.map((name) =>
+    met(goalOf(name), `the adapter read the setting '${name}'`, oneRun),
   );
-}
-
-export function settingSignature(name: string): string {
-  return `the setting '${name}'`;
-}
-
-/** Of several runs, one that reads a setting is enough. */
-export function withoutReadSettings<Event extends ExcusedEvent>(
-  events: readonly Event[],
-  wasRead: (event: Event) => boolean,
-): readonly Event[] {
-  return events.filter((event) => event.excuse !== unreadSetting.id || !wasRead(event));
+  const why = 'it had no effect, because the adapter never read it';
+  const unread = (isPartial ? [] : unreadSettings).map((name) =>
+    unchecked({ level: 'warning', name: `the setting '${name}'`, why, closedBy: goalOf(name) }),
+  );
+  return { items: [...read, ...unread] };
 }

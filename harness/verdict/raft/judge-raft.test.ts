@@ -1,64 +1,64 @@
 import { expect, it } from 'vitest';
-import { addUp, conclusionOf } from '../../../checkers/checklist.ts';
+import type { CheckResult } from '../../../checkers/checker.ts';
+import { conclusionOf } from '../../../checkers/checklist.ts';
+import { addUp, type ItemLists, itemsOf, listsOf } from '../../../checkers/items.ts';
 import type { Json } from '../../../checkers/json.ts';
-import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
-import { checkRaft } from '../../../checkers/raft/check-raft.ts';
+import { checkRaft, type RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { cluster, network } from '../../../checkers/raft/cluster.fixture.ts';
-import { raftOmissions, withoutCheckedRules } from '../../campaigns/fuzz/raft-omissions.ts';
+import { omissionRemarks } from '../../../reports/model/verdict/unchecked-items.ts';
+import { sorted } from '../checks/outcome.fixture.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { levelOf } from '../excuses/excuses.ts';
-import type { Judgement } from '../judgement.ts';
 import { circumstancesOf } from '../raft/circumstances.ts';
+import { raftCheck } from '../signatures.ts';
 import { judgeRaft } from './judge-raft.ts';
 
-const judge = (findings: RaftFindings, allow: string[] = []) =>
-  judgeRaft(findings, { plan: { environment: 'sim', declaresRaft: true, allow } } as unknown as JudgedRun)
-    .judgement as Judgement;
+const judge = (findings: RaftFindings, allow: string[] = []) => {
+  const run = { plan: { environment: 'sim', declaresRaft: true, allow } } as unknown as JudgedRun;
+  const { result, ...lists } = sorted(judgeRaft(findings, run));
+  return { result: result as CheckResult, ...lists };
+};
+const idleRules = (...runs: ItemLists[]) =>
+  listsOf(addUp(runs.flatMap(itemsOf))).omissions?.map(({ name }) => name);
 
 it('counts what a valid run has checked, and lists the rules without a case', () => {
   const c = cluster();
   c.send('n2', 'n1', { forward: 7 });
-  const { result, items, excused = [] } = judge(c.findings());
+  const { result, checklist, omissions } = judge(c.findings());
   expect(result.summary).toBe(
     'Raft: 1 election, 2 votes and 1 commit checked; 1 of 11 messages not understood',
   );
-  expect(items.map(({ name }) => name)).toContain('two-votes');
-  expect(items.map(({ name }) => name)).not.toContain('term-lost');
-  expect(excused).toMatchObject([
-    { excuse: 'idle-raft-rules', signature: expect.stringContaining('term-lost') },
+  expect(checklist.map(({ name }) => name)).toContain('two-votes');
+  expect(checklist.map(({ name }) => name)).not.toContain('term-lost');
+  expect(omissionRemarks(omissions, 'valid')).toEqual([
+    { level: 'detail', text: expect.stringMatching(/Raft's rules .*term-lost.*no case could be decided/) },
     {
-      excuse: 'unread-raft',
-      signature: expect.stringContaining('not understood'),
-      reason: "they may be Raft's; map them with `raftMessage` in the adapter",
+      level: 'warning',
+      text: expect.stringMatching(/not understood .they may be Raft's; map them with `raftMessage`/),
     },
   ]);
-  expect(excused.map(levelOf)).toEqual(['detail', 'warning']);
-  expect(withoutCheckedRules(excused, items)).toEqual(excused.slice(1));
 });
 
 it('lists a rule for many runs only if none had a case', () => {
   const c = cluster();
-  const quiet = judge(c.findings()).items;
+  const quiet = judge(c.findings());
   c.restart('n2');
   c.ask('n2', 'n3', 2, [1, 1]);
-  expect(raftOmissions(quiet)[0]?.name).toContain('term-lost');
-  expect(raftOmissions([...quiet, ...judge(c.findings()).items])[0]?.name).not.toContain('term-lost');
+  expect(idleRules(quiet)).toContain('term-lost');
+  expect(idleRules(quiet, judge(c.findings()))).not.toContain('term-lost');
 });
 
 it('lists the rules as not checked where no message can be seen, until one run checks them', () => {
   const run = { plan: { declaresRaft: true }, raftUnseen: 'there is no tap' } as JudgedRun;
-  const { judgement, events = [] } = judgeRaft(undefined, run);
-  expect(judgement).toBeUndefined();
-  expect(withoutCheckedRules(events, [])).toMatchObject([
-    { excuse: 'unseen-raft', reason: 'there is no tap' },
-  ]);
-  expect(withoutCheckedRules(events, judge(cluster().findings()).items)).toEqual([]);
+  const unseen = sorted(judgeRaft(undefined, run));
+  expect(unseen).toMatchObject({ result: undefined, omissions: [{ why: 'there is no tap' }] });
+  expect(idleRules(unseen)).toEqual(["Raft's rules"]);
+  expect(idleRules(unseen, judge(cluster().findings()))).not.toContain("Raft's rules");
 });
 
 it('is unknown for unreadable or missing messages only if an adapter declares Raft', () => {
   const raftObstacle = { seen: 'TLS records', remedy: 'turn it off' };
   const declared = (facts: object) =>
-    judgeRaft(undefined, { plan: { declaresRaft: true }, ...facts } as JudgedRun).judgement?.result;
+    judgeRaft(undefined, { plan: { declaresRaft: true }, ...facts } as JudgedRun).parts?.[raftCheck];
   expect(declared({ raftObstacle })).toEqual({
     validity: 'unknown',
     summary:
@@ -68,7 +68,7 @@ it('is unknown for unreadable or missing messages only if an adapter declares Ra
   expect(declared({ plan: maelstrom })?.summary).toContain('remove --raft');
   expect(declared({})?.validity).toBe('unknown');
   expect(judgeRaft(undefined, { plan: { isKnownRaft: true }, raftObstacle } as JudgedRun)).toEqual({
-    events: [expect.objectContaining({ excuse: 'unseen-raft' })],
+    items: [expect.objectContaining({ status: 'unchecked', name: "Raft's rules" })],
   });
 });
 
@@ -76,10 +76,10 @@ it('blames no adapter for a recording that ended before the first append, and ke
   const run = { plan: { declaresRaft: true }, raftUnseen: 'packets were lost' } as JudgedRun;
   const c = network();
   c.ask('n1', 'n2', 1, [0, 0]);
-  expect(judgeRaft(c.findings(), run)).toMatchObject({ events: [{ reason: 'packets were lost' }] });
+  expect(judgeRaft(c.findings(), run)).toMatchObject({ items: [{ why: 'packets were lost' }] });
   const broken = cluster();
   for (const candidate of ['n1', 'n3']) broken.ask(candidate, 'n2', 2, [1, 1]);
-  expect(judgeRaft(broken.findings(), run).judgement?.result.validity).toBe('invalid');
+  expect(judgeRaft(broken.findings(), run).parts?.[raftCheck]?.validity).toBe('invalid');
 });
 
 it('a leader that has asked others needs a second vote, even if a request names them later', () => {
@@ -99,7 +99,7 @@ it('a leader that has asked others needs a second vote, even if a request names 
 
 it('says where checking ended', () => {
   const events = cluster().events.map((event) => ({ ...event, time: event.time * 1e8 }));
-  expect(judge(checkRaft({ source: 'network', events, isCutOff: true })).result.caveat).toContain(
+  expect(judge(checkRaft({ source: 'network', events, isCutOff: true })).omissions.at(-1)?.name).toContain(
     'after 1.8 s',
   );
 });
@@ -162,13 +162,12 @@ it('lists a broken rule as violated, or as allowed, and never as one without a c
   const c = cluster();
   for (const candidate of ['n1', 'n3']) c.ask(candidate, 'n2', 2, [1, 1]);
   const item = (allow?: string[]) =>
-    judge(c.findings(), allow).items.filter(({ name }) => name === 'two-votes');
+    judge(c.findings(), allow).checklist.filter(({ name }) => name === 'two-votes');
   expect(item()).toMatchObject([{ status: 'violated' }]);
   expect(item(['two-votes'])).toMatchObject([
     { status: 'met', detail: expect.stringMatching(/^broken but allowed/) },
   ]);
-  const others = judge(cluster().findings()).items.filter(({ name }) => name !== 'two-votes');
-  expect(raftOmissions([...others, ...item()])[0]?.name).not.toContain('two-votes');
+  expect(idleRules(judge(c.findings(), ['two-votes']))).not.toContain('two-votes');
 });
 
 it.each([
@@ -190,24 +189,24 @@ it('is unknown for two copies of an entry whose bytes differ, whatever other run
   const c = cluster();
   for (const data of ['CAE=', 'CAI='])
     c.send('n1', 'n2', { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [{ term: 1, data }] });
-  const { result, items } = judge(c.findings());
+  const { result, checklist } = judge(c.findings());
   expect(result).toMatchObject({ validity: 'unknown', summary: expect.stringContaining('`hash`') });
-  expect(conclusionOf(addUp([...judge(cluster().findings()).items, ...items]))).toBe('unknown');
+  expect(conclusionOf(addUp([...judge(cluster().findings()).checklist, ...checklist]))).toBe('unknown');
   expect(judge(c.findings(), ['diverged']).result.validity).toBe('valid');
 });
 
 it('is unknown for a breach without a declaration, whatever other runs show', () => {
   const c = cluster();
   const undeclared = (allow: string[] = []) =>
-    judgeRaft(c.findings(), { plan: { allow } } as unknown as JudgedRun).judgement;
-  expect(undeclared()).toBeUndefined();
+    sorted(judgeRaft(c.findings(), { plan: { allow } } as unknown as JudgedRun));
+  expect(undeclared()).toEqual(sorted());
   for (const candidate of ['n1', 'n3']) c.ask(candidate, 'n2', 2, [1, 1]);
   expect(undeclared()).toMatchObject({
     result: {
       validity: 'unknown',
       summary: expect.stringMatching(/^two-votes: .*`raft: true`.*`raft: false`/),
     },
-    items: [{ status: 'not-shown', obstacle: 'stall' }],
+    checklist: [{ status: 'not-shown', obstacle: 'stall' }],
   });
-  expect(undeclared(['two-votes'])).toBeUndefined();
+  expect(undeclared(['two-votes'])).toEqual(sorted());
 });

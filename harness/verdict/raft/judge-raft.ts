@@ -1,19 +1,13 @@
 // Turns the breaches of Raft's rules into a violation if the store is held to them. Any other breach, and any suspicion, is unknown.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
-import { type CountedItem, met, notShown, violated } from '../../../checkers/checklist.ts';
+import { type CountedItem, type Goal, met, notShown, violated } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { type ItemEvidence, noEvidence } from '../../../checkers/item-evidence.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
-import {
-  checkRaft,
-  type Doubt,
-  type RaftFindings,
-  type Suspicion,
-} from '../../../checkers/raft/check-raft.ts';
+import type { Doubt, RaftFindings, Suspicion } from '../../../checkers/raft/check-raft.ts';
 import { independentBreaches } from '../../../checkers/raft/consequences.ts';
-import type { RaftRecording } from '../../../checkers/raft/events.ts';
 import {
   type Breach,
   breachSentence,
@@ -21,38 +15,20 @@ import {
   raftRuleNames,
 } from '../../../checkers/raft/rule-names.ts';
 import { situations } from '../../../checkers/raft/situations.ts';
+import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
 import { isHeldToRaft } from '../../facts/raft-roles.ts';
-import type { StatusLine } from '../../facts/status-lines.ts';
-import { withStalls } from '../checks/stall-activity.ts';
-import type { JudgedRun } from '../excuses/excuse.ts';
-import type { Ruling } from '../excuses/excuses.ts';
-import {
-  idleRaftRules,
-  raftDoubt,
-  undeclaredRaft,
-  unreadRaft,
-  unseenRaft,
-} from '../excuses/listed-excuses.ts';
-import { asOneCheck, excusedEvent, type Judgement, toleratedEvent, withItems } from '../judgement.ts';
+import type { CheckedRun } from '../checks/check.ts';
+import { asOneCheck, excusedEvent, nothingToSay, type Outcome, withItems } from '../checks/outcome.ts';
+import type { JudgedRun, Ruling } from '../excuses/excuse.ts';
+import { killedWithoutFiles } from '../notes/kills-without-files.ts';
 import { raftCheck } from '../signatures.ts';
-import { circumstancesOf } from './circumstances.ts';
-import { withStaleSenders } from './stale-terms.ts';
 import { noMessagesText, unreadKindsText, unreadMessagesText, withClientsOnlyAdvice } from './unread-raft.ts';
 
-export function raftFindingsOf(
-  recording: RaftRecording | undefined,
-  run: JudgedRun,
-  statusLines: readonly StatusLine[] | undefined,
-): RaftFindings | undefined {
-  if (recording === undefined) return undefined;
-  const findings = checkRaft(recording, circumstancesOf(run, statusLines));
-  return withStaleSenders(withStalls(findings, recording, run), recording, run);
-}
-
-interface RaftOutcome {
-  /** Absent unless the rules count toward the verdict. */
-  readonly judgement?: Judgement;
-  readonly events?: readonly ExcusedEvent[];
+export function checkRaftRules(run: CheckedRun, earlier: Required<Outcome>): Outcome {
+  const [workload] = Object.values(earlier.parts);
+  // A store that keeps nothing on disk needs no broken rule of Raft to lose data.
+  const isExplained = workload === undefined || killedWithoutFiles(workload, run).length > 0;
+  return judgeRaft(run.raftFindings, run, isExplained ? undefined : workload);
 }
 
 /** `ofClients` is the result of the workload's checker, unless it has a plain cause. */
@@ -60,31 +36,32 @@ export function judgeRaft(
   findings: RaftFindings | undefined,
   run: JudgedRun,
   ofClients?: CheckResult,
-): RaftOutcome {
+): Outcome {
   const { plan, raftUnseen, raftObstacle } = run;
-  if (!isHeldToRaft(plan)) return findings === undefined ? {} : judgeUndeclared(findings, run, ofClients);
-  const judgement = findings === undefined ? judgeSilence(run) : judgeFindings(findings, run);
-  if (judgement.result.validity !== 'unknown' || suspicionsOf(findings, run).length > 0) return { judgement };
+  if (!isHeldToRaft(plan))
+    return findings === undefined ? nothingToSay : judgeUndeclared(findings, run, ofClients);
+  const outcome = findings === undefined ? judgeSilence(run) : judgeFindings(findings, run);
+  if (outcome.parts?.[raftCheck]?.validity !== 'unknown' || suspicionsOf(findings, run).length > 0)
+    return outcome;
   const hasUnread = raftObstacle !== undefined || (findings?.unread ?? 0) > 0;
   if (raftUnseen !== undefined && !hasUnread) return notChecked(raftUnseen);
   // The remedies are for the author of an adapter.
-  return plan.isKnownRaft ? notChecked('too few messages between the nodes could be read') : { judgement };
+  return plan.isKnownRaft ? notChecked('too few messages between the nodes could be read') : outcome;
 }
 
-function notChecked(reason: string): RaftOutcome {
-  return { events: gap("Raft's rules", { ...unseenRaft, reason }) };
+const raftGoal: Goal = { kind: 'check', name: raftCheck };
+
+/** The store's author can do nothing about it, so the run can pass. */
+function notChecked(why: string): Outcome {
+  return { items: [unchecked({ level: 'warning', name: "Raft's rules", why, closedBy: raftGoal })] };
 }
 
-function gap(what: string, ruling: Ruling): readonly ExcusedEvent[] {
-  return excusedEvent(what, `not checked: ${what}`, ruling);
-}
-
-function judgeSilence({ plan, raftObstacle }: JudgedRun): Judgement {
+function judgeSilence({ plan, raftObstacle }: JudgedRun): Outcome {
   const summary = withClientsOnlyAdvice(noMessagesText(raftObstacle), plan);
   return asOneCheck(raftCheck, { validity: 'unknown', summary }, noEvidence);
 }
 
-function judgeFindings(findings: RaftFindings, run: JudgedRun): Judgement {
+function judgeFindings(findings: RaftFindings, run: JudgedRun): Outcome {
   const { cases, situationCounts } = findings;
   const result = resultOf(findings, run);
   const items = [
@@ -92,22 +69,16 @@ function judgeFindings(findings: RaftFindings, run: JudgedRun): Judgement {
     ...findings.situations.map((name) =>
       met({ kind: 'situation', name }, situations[name], inCases(situationCounts[name])),
     ),
+    ...(result.validity === 'valid' ? gapsOf(findings, run) : []),
   ];
   const total = raftRuleNames.reduce((sum, name) => sum + cases[name], 0);
   const isSuspected = result.validity === 'unknown' && suspicionsOf(findings, run).length > 0;
-  const judgement = withItems(
-    isSuspected ? unsettled(result) : asOneCheck(raftCheck, result, inCases(total)),
-    items,
-  );
-  if (result.validity !== 'valid') return judgement;
-  const excused = [...allowedText(findings).flatMap(toleratedEvent), ...gapsOf(findings, run)];
-  return { ...judgement, excused, listsCaveat: true };
+  return withItems(isSuspected ? unsettled(result) : asOneCheck(raftCheck, result, inCases(total)), items);
 }
 
 /** No other run makes up for it. */
-function unsettled(result: CheckResult): Judgement {
-  const item = notShown({ kind: 'check', name: raftCheck }, result.summary, 'stall');
-  return { name: raftCheck, result, items: [item] };
+function unsettled(result: CheckResult): Outcome {
+  return { parts: { [raftCheck]: result }, items: [notShown(raftGoal, result.summary, 'stall')] };
 }
 
 /** None if a whole kind of message was not understood, which is then the problem. */
@@ -139,7 +110,7 @@ function inCases(count: number): ItemEvidence {
   return { count, unit: 'cases' };
 }
 
-function gapsOf(findings: RaftFindings, { plan, raftObstacle }: JudgedRun): readonly ExcusedEvent[] {
+function gapsOf(findings: RaftFindings, { plan, raftObstacle }: JudgedRun): readonly UncheckedItem[] {
   const { cases, doubts, unread } = findings;
   const unreadDoubt: Doubt = {
     what: 'the messages that were not understood',
@@ -149,42 +120,42 @@ function gapsOf(findings: RaftFindings, { plan, raftObstacle }: JudgedRun): read
   const idle = raftRuleNames.filter((name) => cases[name] === 0);
   const all = unread === 0 || plan.isKnownRaft ? doubts : [...doubts, unreadDoubt];
   return [
-    ...(idle.length === 0 ? [] : gap(rulesText(idle), { ...idleRaftRules, reason: noCaseText })),
-    ...all.flatMap(({ what, why, isWide }) =>
-      gap(`Raft's rules for ${what}`, { ...(isWide ? unreadRaft : raftDoubt), reason: why }),
+    ...idle.map((name) =>
+      unchecked({
+        level: 'detail',
+        kind: 'rule',
+        name,
+        why: 'no case could be decided',
+        closedBy: { kind: 'rule', name },
+      }),
+    ),
+    ...all.map(({ what, why, isWide }) =>
+      unchecked({ level: isWide ? 'warning' : 'detail', name: `Raft's rules for ${what}`, why }),
     ),
   ];
-}
-
-export const noCaseText = 'no case could be decided';
-
-export function rulesText(names: readonly RaftRuleName[]): string {
-  return `Raft's ${names.length === 1 ? 'rule' : 'rules'} ${names.join(', ')}`;
 }
 
 function judgeUndeclared(
   findings: RaftFindings,
   run: JudgedRun,
   ofClients: CheckResult | undefined,
-): RaftOutcome {
+): Outcome {
   const { allow = [], config } = run.plan;
   const breaches = findings.breaches.filter(({ rule }) => !allow.includes(rule));
   const [first] = [...breaches, ...suspicionsOf(findings, run)];
-  if (first === undefined) return {};
+  if (first === undefined) return nothingToSay;
   const seen =
     'fact' in first ? `${first.rule}: ${breachSentence(first)}` : `Raft's rule ${first.rule} may be broken`;
   const advice =
     config !== undefined && 'bin' in config
       ? `pass --raft if the nodes implement Raft, and otherwise --allow ${first.rule}`
       : 'set `raft: true` in the adapter if the store implements Raft, and otherwise `raft: false`';
-  return {
-    judgement: unsettled({
-      validity: 'unknown',
-      summary: `${seen}; ${advice}`,
-      details: { unreadKinds: [] },
-    }),
-    events: undeclaredBreaches(breaches, ofClients),
-  };
+  const outcome = unsettled({
+    validity: 'unknown',
+    summary: `${seen}; ${advice}`,
+    details: { unreadKinds: [] },
+  });
+  return withItems(outcome, undeclaredBreaches(breaches, ofClients));
 }
 
 function undeclaredBreaches(
@@ -193,8 +164,10 @@ function undeclaredBreaches(
 ): readonly ExcusedEvent[] {
   // A store that had a violation before the breach needs none to have another.
   const [violatedAt] = (ofClients?.counterexamples ?? []).map(({ to }) => to).toSorted((a, b) => a - b);
-  const ruling = {
-    ...undeclaredRaft,
+  const ruling: Ruling = {
+    id: 'undeclared-raft',
+    level: 'detail',
+    effect: 'stall',
     reason: 'nothing says whether the store implements Raft',
   };
   return breaches.flatMap((breach, i) =>
@@ -225,14 +198,15 @@ function resultOf(findings: RaftFindings, run: JudgedRun): CheckResult {
     const summary = withClientsOnlyAdvice(unreadKindsText(findings, raftObstacle), plan);
     return { validity: 'unknown', summary, details };
   }
-  const unchecked = `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`;
-  if (messages === 0) return { validity: 'unknown', summary: unchecked, details };
+  if (messages === 0) {
+    const summary = `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`;
+    return { validity: 'unknown', summary, details };
+  }
   const allowed = allowedText(findings);
-  const caveat = [...allowed, ...(details.doubts.length === 0 ? [] : [unchecked])].join('; ');
   return {
     validity: 'valid',
     summary: [evidenceText(findings), ...allowed].join('; '),
-    ...(caveat !== '' && { caveat }),
+    ...(allowed.length > 0 && { caveat: allowed.join('; ') }),
     details,
   };
 }

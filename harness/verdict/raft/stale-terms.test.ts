@@ -5,9 +5,9 @@ import type { RaftEvent } from '../../../checkers/raft/events.ts';
 import { excusedLine } from '../../../reports/model/verdict/excused-events.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
-import { levelOf } from '../excuses/excuses.ts';
-import { raftFindingsOf } from './judge-raft.ts';
-import { staleTermWarnings } from './stale-terms.ts';
+import { sorted } from '../checks/outcome.fixture.ts';
+import { raftFindingsOf } from './raft-findings.ts';
+import { checkStaleTerms } from './stale-terms.ts';
 
 const everySecond = Array.from({ length: 31 }, (_, i) => 10 + i);
 
@@ -33,7 +33,8 @@ function warningsFor(seconds: readonly number[], calls: Record<string, number> =
     environment: 'sim',
   };
   const run = judgedRun(plan, history, { exits: [] }, false);
-  return staleTermWarnings(raftFindingsOf({ source: 'network', events: [...c.events, ...late] }, run, []));
+  const raftFindings = raftFindingsOf({ source: 'network', events: [...c.events, ...late] }, run, []);
+  return sorted(checkStaleTerms({ raftFindings })).excused;
 }
 
 it('names the node, its old term and the time without faults', () => {
@@ -43,7 +44,7 @@ it('names the node, its old term and the time without faults', () => {
       sentence: 'n1 kept sending term 1 for 20 s without a fault (22 requests), although it had seen term 2',
     },
   ]);
-  expect(warnings.map(levelOf)).toEqual(['warning']);
+  expect(warnings.map(({ level }) => level)).toEqual(['warning']);
   expect(warnings.map(excusedLine).join()).toContain('had seen term 2. Excused');
 });
 

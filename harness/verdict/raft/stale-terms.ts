@@ -1,15 +1,15 @@
 // Warns of a node that keeps sending an old term of Raft after the last fault.
 
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { excused, staleTerm } from '../../../checkers/excused-event.ts';
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import type { RaftRecording } from '../../../checkers/raft/events.ts';
 import { type Period, staleSendersIn } from '../../../checkers/raft/stale-senders.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
+import type { CheckedRun } from '../checks/check.ts';
+import type { Outcome } from '../checks/outcome.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { staleTerm } from '../excuses/listed-excuses.ts';
-import { excusedEvent } from '../judgement.ts';
 
 export function withStaleSenders(
   findings: RaftFindings,
@@ -41,13 +41,22 @@ function faultPeriods({ plan: { faults }, timeline: { history, calls } }: Judged
   ];
 }
 
-export function staleTermWarnings(findings: RaftFindings | undefined): readonly ExcusedEvent[] {
+export function checkStaleTerms({ raftFindings }: Pick<CheckedRun, 'raftFindings'>): Outcome {
   const reason = 'Raft is safe under any delay; look for a deadlock, or a timer that was never stopped';
-  return (findings?.staleSenders ?? []).flatMap(({ node, term, laterTerm, requests, durationNanos }) => {
-    const seconds = Math.round(durationNanos / nanosPerSecond);
-    const sentence =
-      `${node} kept sending term ${term} for ${seconds} s without a fault ` +
-      `(${plural(requests, 'request')}), although it had seen term ${laterTerm}`;
-    return excusedEvent('kept sending an old term', sentence, { ...staleTerm, reason });
-  });
+  const items = (raftFindings?.staleSenders ?? []).map(
+    ({ node, term, laterTerm, requests, durationNanos }) => {
+      const seconds = Math.round(durationNanos / nanosPerSecond);
+      const sentence =
+        `${node} kept sending term ${term} for ${seconds} s without a fault ` +
+        `(${plural(requests, 'request')}), although it had seen term ${laterTerm}`;
+      return excused({
+        excuse: staleTerm,
+        level: 'warning',
+        signature: 'kept sending an old term',
+        sentence,
+        reason,
+      });
+    },
+  );
+  return { items };
 }

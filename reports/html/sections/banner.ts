@@ -7,6 +7,7 @@ import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { type FaultAction, faultTotals } from '../../model/faults/fault-history.ts';
 import { isImported, isSimulated, okShareText } from '../../model/operations/run-facts.ts';
 import { answerNotes, runWarnings } from '../../model/verdict/run-remarks.ts';
+import { asTitle } from '../../model/verdict/sentence-parts.ts';
 import { checkedLine, raftLine } from '../../model/verdict/verdict-parts.ts';
 import { asSentence, capitalized } from '../../model/violation/describe-violation.ts';
 import { rivalWriters } from '../../model/violation/rival-writers.ts';
@@ -28,7 +29,7 @@ export function banner(view: RunView): Html {
   const raft = raftLine(view.run);
   return html`<header class="banner ${conclusionLooks[verdict.conclusion].tone}">
 <p class="eyebrow">${guarded(() => origin(view.run))}</p>
-${checked === undefined ? verdictHeading(verdict, result.counterexamples?.[0]) : titledVerdict('valid', verdict.reason.replace(/^the /, 'The '), checked)}
+${checked === undefined ? verdictHeading(verdict, result.counterexamples?.[0]) : titledVerdict('valid', asTitle(verdict.reason), checked)}
 ${guarded(() => html`${rivalWriters(view.run).map((line) => html`<p><strong>${prose(line)}</strong></p>`)}`)}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a></p>`}
 ${raft === undefined ? undefined : html`<p>${prose(raft)}</p>`}

@@ -2,6 +2,7 @@
 
 import { breachSentence } from '../../../checkers/raft/rule-names.ts';
 import type { Scene } from '../../../checkers/raft/story.ts';
+import { quotes } from '../../../checkers/wording.ts';
 import { isHeldToRaft } from '../../../harness/facts/raft-roles.ts';
 import { asSentence } from '../../model/violation/describe-violation.ts';
 import { sceneTime } from '../../model/violation/raft-steps.ts';
@@ -19,7 +20,7 @@ export function raftSection({ run }: RunView): Html | undefined {
   const steps = scenes.map(
     (scene) => html`<li>${folded(sceneText(scene), raftLogs(scene.nodes, scene.from, breach.index))}</li>`,
   );
-  return html`${run.verdict.sentence.includes(sentence) && isHeldToRaft(run.plan) ? undefined : html`<p class="lead">${prose(asSentence(sentence))}</p>`}
+  return html`${quotes(run.verdict.sentence, sentence) && isHeldToRaft(run.plan) ? undefined : html`<p class="lead">${prose(asSentence(sentence))}</p>`}
 ${isHeldToRaft(run.plan) ? undefined : html`<p>With <code>raft: true</code> in the adapter, this is a violation. With <code>raft: false</code>, the rules are not checked.</p>`}
 ${raftLogs(last.nodes, breach.node, breach.index)}
 <p class="quiet">${raftLogsLegend}</p>

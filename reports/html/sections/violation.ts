@@ -5,6 +5,7 @@ import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { momentText } from '../../../checkers/time-text.ts';
+import { quotes } from '../../../checkers/wording.ts';
 import { forbiddenLogExcerpts } from '../../model/logs/forbidden-lines.ts';
 import { stallLogs } from '../../model/logs/stall-logs.ts';
 import { clusterAt } from '../../model/nodes/cluster-state.ts';
@@ -62,7 +63,7 @@ function withoutCounterexample(view: RunView): Html | undefined {
     ...logExcerpts(view),
     ...stallLogs(result).map(({ node, lines }) => logExcerpt(`Last log lines of ${node}`, lines)),
   ];
-  const isInBanner = verdict.sentence.includes(result.summary);
+  const isInBanner = quotes(verdict.sentence, result.summary);
   if (isInBanner && logs.length === 0) return undefined;
   return html`${isInBanner ? undefined : html`<p>${prose(asSentence(shortened(result.summary, 2_000)))}</p>`}${logs}`;
 }
@@ -81,7 +82,7 @@ function logExcerpt(title: string, lines: readonly string[]): Html {
 }
 
 function firstArticle(counterexample: Counterexample, view: RunView): Html {
-  const isInBanner = view.run.verdict.sentence.includes(counterexample.sentence);
+  const isInBanner = quotes(view.run.verdict.sentence, counterexample.sentence);
   return html`<article class="violation">
 ${isInBanner ? undefined : html`<p class="lead">${inOneLine(counterexample)}</p>`}
 ${explanation(counterexample, view)}

@@ -4,6 +4,7 @@
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
 import { faultSpans, phases } from '../../../checkers/faults/fault-spans.ts';
 import { cameBack, missesDelete } from '../../../checkers/linearizability/explain/deleted-key.ts';
+import { quotes } from '../../../checkers/wording.ts';
 import { sizesClause } from '../../../harness/facts/large-values/large-calls.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { safeLine } from '../../text/safe-text.ts';
@@ -50,7 +51,7 @@ export function isAbout(sentence: string, { history }: TestRun, counterexample: 
   const asLost = (text: string): string => text.replaceAll('missing', 'lost');
   return (
     asLost(sentence).includes(asLost(violationNoun(counterexample))) &&
-    steps.every(({ text }) => sentence.includes(text))
+    steps.every(({ text }) => quotes(sentence, text))
   );
 }
 

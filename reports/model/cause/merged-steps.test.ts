@@ -20,8 +20,8 @@ it('merges the operations by time, and keeps only requests, replies, certain and
   ];
   const read = [step(1, 'get', { to: 'n1' }), step(6, 'power loss', { kind: 'failure', from: 'n1' })];
   const diagrams = [
-    { title: 'Operation 4 (write)', notes: [], steps: write },
-    { title: 'Operation 9 (read)', notes: [], steps: read },
+    { title: 'Operation 4 (write)', operation: 4, notes: [], steps: write },
+    { title: 'Operation 9 (read)', operation: 9, notes: [], steps: read },
   ];
   const merged = mergedSteps({ diagrams, highlights: [{ text: '', step: named }], gaps: [] });
   expect(merged.map((each) => [each.step.text, each.operations.join(), each.isEssential])).toEqual([

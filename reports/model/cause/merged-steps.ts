@@ -1,6 +1,6 @@
 // Merges the steps of the operations that `why` followed into one sequence. Pure.
 
-import type { Diagram, Evidence, Step } from '../../../harness/run-directory/explanation.ts';
+import type { Evidence, Step } from '../../../harness/run-directory/explanation.ts';
 
 export interface MergedStep {
   readonly step: Step;
@@ -14,13 +14,9 @@ export function isClientMessage({ kind, from, to }: Step): boolean {
   return kind === 'message' && (from === undefined || to === undefined);
 }
 
-/** A node's message to itself, or the start of a sync, whose end is a step too. */
-function isDetail({ kind, from, to, text }: Step): boolean {
-  return kind === 'message' ? from === to : text.startsWith('start to sync');
-}
-
-function numberOf({ title }: Diagram, index: number): string {
-  return /^Operation (\d+)/.exec(title)?.[1] ?? String(index + 1);
+/** A node's message to itself is one too. */
+function isDetail({ kind, from, to, isDetail: isMarked }: Step): boolean {
+  return kind === 'message' ? from === to : isMarked === true;
 }
 
 /** A node's call has a moment of its own. Clients take no simulated time, so only their messages can coincide. */
@@ -36,7 +32,7 @@ export function isSameStep(a: Step, b: Step): boolean {
 export function mergedSteps({ diagrams, highlights, elections = [] }: Evidence): readonly MergedStep[] {
   const merged = new Map<string, Omit<MergedStep, 'isEssential'>>();
   for (const [index, diagram] of diagrams.entries()) {
-    const operation = numberOf(diagram, index);
+    const operation = String(diagram.operation ?? index + 1);
     for (const [position, step] of diagram.steps.entries()) {
       const identity = identityOf(step, `${operation} ${position}`);
       const known = merged.get(identity);

@@ -7,6 +7,8 @@ import {
 import { excusedCount, excusedWarnings, listedEvents } from './excused-events.ts';
 
 const event = (sentence: string, count: number, kind?: LoggedException['kind']): ExcusedEvent => ({
+  status: 'excused',
+  level: kind === 'bug' ? 'warning' : 'detail',
   excuse: kind ? 'logged-exception' : 'disk-error',
   signature: sentence,
   sentence,

@@ -1,11 +1,16 @@
 // The words for excused events, which every report of a run, a campaign or a gate lists.
 
-import { outageWords } from '../../../checkers/coverage/outages.ts';
-import { type ExcusedEvent, mostTellingFirst, timesText } from '../../../checkers/excused-event.ts';
+import {
+  type ExcusedEvent,
+  faultOutage,
+  mostTellingFirst,
+  staleTerm,
+  timesText,
+} from '../../../checkers/excused-event.ts';
+import type { SomeItemLists } from '../../../checkers/items.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { levelOf } from '../../../harness/verdict/excuses/excuses.ts';
-import { gapExcuses, staleTerm } from '../../../harness/verdict/excuses/listed-excuses.ts';
 import { safeLine, shortened } from '../../text/safe-text.ts';
+import { omissionLines } from './unchecked-items.ts';
 
 export interface ListedEvent extends ExcusedEvent {
   /** A run that has the event, relative to the directory of the campaign or gate. */
@@ -17,37 +22,23 @@ export const excusedTitle = 'Excused';
 /** Such as `app exited with code 1: lost the database (3 times). Excused because it gave up during kill on db.` */
 export function excusedLine(event: ExcusedEvent): string {
   const { sentence, reason } = event;
-  // That sentence has its own count.
-  const times = event.excuse === staleTerm.id ? '' : ` (${timesText(event)})`;
+  const times = event.excuse === staleTerm ? '' : ` (${timesText(event)})`;
   return safeLine(
     `${shortened(sentence, 400).replace(/\.$/, '')}${times}. Excused because ${shortened(reason, 300)}.`,
   );
 }
 
-/** The events that say what a test has not shown. Reports list them as not checked, and not as excused. */
-export function uncheckedEvents(events: readonly ListedEvent[]): readonly ListedEvent[] {
-  return events.filter(({ excuse }) => gapExcuses.some(({ id }) => id === excuse));
+/** A line for each event and gap, for a format without sections. */
+export function listedLines({ excused = [], omissions = [] }: SomeItemLists): readonly string[] {
+  return [...listedEvents(excused).map(excusedLine), ...omissionLines(omissions)];
 }
 
-/** Such as `Not checked: failover (no partition cut off the leader)`. */
-export function uncheckedLine({ signature, reason }: ExcusedEvent): string {
-  return safeLine(`Not checked: ${shortened(signature, 200)} (${shortened(reason, 300)})`);
-}
-
-/** A line for each event, for a format without sections. */
-export function eventLines(events: readonly ListedEvent[]): readonly string[] {
-  return [...listedEvents(events).map(excusedLine), ...uncheckedEvents(events).map(uncheckedLine)];
-}
-
-/** An outage during a fault, which almost every run has. */
-export function isRoutine({ signature }: ExcusedEvent): boolean {
-  return signature.startsWith(outageWords);
+export function isRoutine({ excuse }: ExcusedEvent): boolean {
+  return excuse === faultOutage;
 }
 
 /** What the system did, the most telling first. Logged exceptions that were over by the last heal become one event, and only JSON results list them. */
-export function listedEvents(all: readonly ListedEvent[]): readonly ListedEvent[] {
-  const gaps = uncheckedEvents(all);
-  const events = all.filter((event) => !gaps.includes(event));
+export function listedEvents(events: readonly ListedEvent[]): readonly ListedEvent[] {
   const over = events.filter(({ exception }) => exception?.recurs === false);
   const counted = over.slice(0, 1).map(({ exception: _exception, ...first }) => ({
     ...first,
@@ -59,12 +50,12 @@ export function listedEvents(all: readonly ListedEvent[]): readonly ListedEvent[
 
 export function excusedWarnings(events: readonly ListedEvent[]): readonly string[] {
   return listedEvents(events)
-    .filter((event) => levelOf(event) === 'warning')
+    .filter((event) => event.level === 'warning')
     .map(excusedLine);
 }
 
 /** All that a terminal says about the other events. */
 export function excusedCount(events: readonly ListedEvent[]): readonly string[] {
-  const { length } = listedEvents(events).filter((event) => levelOf(event) === 'detail' && !isRoutine(event));
+  const { length } = listedEvents(events).filter((event) => event.level === 'detail' && !isRoutine(event));
   return length === 0 ? [] : [`${excusedTitle}: ${plural(length, 'event')}, listed in the report.`];
 }

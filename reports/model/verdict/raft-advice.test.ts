@@ -9,6 +9,7 @@ import {
 import { raftEvidenceOf } from '../../../harness/run-directory/raft/raft-evidence.ts';
 import type { JudgedRun } from '../../../harness/verdict/excuses/excuse.ts';
 import { judgeRaft } from '../../../harness/verdict/raft/judge-raft.ts';
+import { raftCheck } from '../../../harness/verdict/signatures.ts';
 import { validRun } from '../../testdata/synthetic-run.ts';
 import { verdictText } from './verdict-text.ts';
 
@@ -18,7 +19,7 @@ const plan = { ...run.plan, declaresRaft: true } as const;
 function verdictOn(traffic: readonly Connection[]): { validity: string | undefined; advice: string } {
   const { findings } = readTraffic(traffic);
   return {
-    validity: judgeRaft(findings, { plan } as JudgedRun).judgement?.result.validity,
+    validity: judgeRaft(findings, { plan } as JudgedRun).parts?.[raftCheck]?.validity,
     advice: verdictText({ ...run, plan, ...raftEvidenceOf(findings, undefined) }),
   };
 }

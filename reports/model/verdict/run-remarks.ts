@@ -3,16 +3,16 @@
 import { countInvocations, countOperationsWhere } from '../../../checkers/history/operation-kinds.ts';
 import { ignoredIn, ignoredLine } from '../../../checkers/ignored.ts';
 import { levelOfGap, type Remark, textsAt } from '../../../checkers/remark.ts';
+import { quotes } from '../../../checkers/wording.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { levelOf } from '../../../harness/verdict/excuses/excuses.ts';
-import { idleNodesWords } from '../../../harness/verdict/notes/idle-nodes.ts';
 import { safeLine, shortened } from '../../text/safe-text.ts';
 import { faultActions, faultTotals } from '../faults/fault-history.ts';
 import { isImported } from '../operations/run-facts.ts';
 import { asSentence } from '../violation/describe-violation.ts';
 import { unconnectedNodes } from '../violation/unconnected-nodes.ts';
-import { excusedWarnings, uncheckedEvents, uncheckedLine } from './excused-events.ts';
+import { excusedWarnings } from './excused-events.ts';
 import { thinEvidenceText } from './thin-evidence.ts';
+import { omissionRemarks } from './unchecked-items.ts';
 
 export const reproducibleNote =
   'reproducible: the same seed produced an identical run, down to each system call';
@@ -23,41 +23,34 @@ export function runWarnings(run: TestRun, max = 200): readonly string[] {
   const all = [
     ...[thinEvidence(run), partialHistory(run), unconnectedNodes(run)].flat().map(asSentence),
     ...textsAt('warning', runGaps(run)),
-    ...excusedWarnings(excused.filter((event) => !event.exception || !sentence.includes(event.sentence))),
-    ...(run.notes ?? [])
-      .filter((note) => !answerNotes(run).includes(note) && !isDetail(note))
-      .map(asSentence),
+    ...excusedWarnings(excused.filter((event) => !event.exception || !quotes(sentence, event.sentence))),
+    ...(run.notes ?? []).filter((note) => !answerNotes(run).includes(note)).map(asSentence),
   ];
   const more = all.length > max ? [`and ${all.length - max} more, which --json lists`] : [];
   return [...all.slice(0, max), ...more].map((text) => safeLine(shortened(text, 1_000)));
 }
 
-/** The notes that continue the verdict. Any other is a warning, unless `isDetail` says otherwise. */
+/** The notes that continue the verdict. Any other is a warning. */
 export function answerNotes(run: TestRun): readonly string[] {
   const continuations = [reproducibleNote, run.watched?.explanation?.sentence];
   return (run.notes ?? []).filter((note) => isImported(run) || continuations.includes(note));
 }
 
-/** In many correct stores, followers never serve. */
-function isDetail(note: string): boolean {
-  return note.includes(idleNodesWords);
-}
-
 /** What the run did not check. */
 export function runGaps(run: TestRun): readonly Remark[] {
-  const { excused = [], conclusion, sentence } = run.verdict;
+  const { omissions = [], checklist, conclusion, sentence } = run.verdict;
+  const isInHeadline = (fault: string): boolean =>
+    checklist.some(
+      ({ kind, name, detail }) => kind === 'fault' && name === fault && quotes(sentence, detail),
+    );
   return [
-    ...uncheckedEvents(excused).map((event) => ({
-      level: levelOfGap(levelOf(event), conclusion),
-      text: uncheckedLine(event),
-    })),
+    ...omissionRemarks(omissions, conclusion),
     ...unappliedFaults(run).map(
       (name): Remark => ({
-        level: sentence.includes(`${name} was`) ? 'detail' : levelOfGap('warning', conclusion),
+        level: isInHeadline(name) ? 'detail' : levelOfGap('warning', conclusion),
         text: `Requested but never applied: ${name}`,
       }),
     ),
-    ...(run.notes ?? []).filter(isDetail).map((text): Remark => ({ level: 'detail', text })),
     // What a reader has left out may also explain a violation.
     ...ignoredLines(run).map((line): Remark => ({ level: 'warning', text: `Not checked: ${line}` })),
   ];
@@ -66,7 +59,7 @@ export function runGaps(run: TestRun): readonly Remark[] {
 /** What the check left out, unless the verdict names all of it. */
 export function ignoredLines({ verdict, result }: TestRun): readonly string[] {
   const lines = ignoredIn(result).map(ignoredLine);
-  return lines.every((line) => verdict.sentence.includes(line)) ? [] : lines;
+  return lines.every((line) => quotes(verdict.sentence, line)) ? [] : lines;
 }
 
 function unappliedFaults({ plan, history }: TestRun): readonly string[] {

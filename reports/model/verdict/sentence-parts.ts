@@ -1,6 +1,7 @@
 // Splits the sentence of a verdict into parts that can be styled separately.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { quotes } from '../../../checkers/wording.ts';
 import type { VerdictSentence } from '../../../harness/api/run.ts';
 import { shortened } from '../../text/safe-text.ts';
 
@@ -55,4 +56,14 @@ function endOfClaim(reason: string, happened: string | undefined): readonly [len
 /** For lists that name a violation in a few words: `stale read on key k3`. */
 export function firstClauseOf({ reason }: VerdictSentence): string {
   return firstClause.exec(reason)?.[1] ?? shortened(reason, 2 * maxClaimLength);
+}
+
+/** A system's own name keeps its spelling. */
+export function asTitle(reason: string): string {
+  return reason.replace(/^the /, 'The ');
+}
+
+/** Whether the sentence gives this reason, whichever systems it names in between. */
+export function givesReason(sentence: string, reason: string): boolean {
+  return quotes(sentence.replace(/ \(systems?: [^)]*\)/, ''), reason);
 }

@@ -3,6 +3,7 @@
 import { failedReadsText } from '../../../checkers/evidence/evidence.ts';
 import { isJsonObject } from '../../../checkers/json.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { quotes } from '../../../checkers/wording.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { workloadResult } from '../../../harness/verdict/conclude.ts';
 import { countText } from '../../text/safe-text.ts';
@@ -15,9 +16,9 @@ export function uncheckedText(run: TestRun): string | undefined {
   if (verdict.conclusion !== 'valid') return undefined;
   const unread = Object.values(result.parts ?? {})
     .flatMap((part) => failedReadsText(part) ?? [])
-    .filter((clause) => !verdict.sentence.includes(clause));
+    .filter((clause) => !quotes(verdict.sentence, clause));
   const { summary, checkedCount } = workloadResult(result);
-  const counted = checkedCount === undefined || verdict.sentence.includes(summary) ? [] : asSentence(summary);
+  const counted = checkedCount === undefined || quotes(verdict.sentence, summary) ? [] : asSentence(summary);
   const sentences = [counted, rejectedText(run) ?? [], unread.map(asSentence)].flat();
   return sentences.length === 0 ? undefined : sentences.join(' ');
 }

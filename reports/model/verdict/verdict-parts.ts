@@ -3,9 +3,9 @@
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { textsAt } from '../../../checkers/remark.ts';
+import { quotes } from '../../../checkers/wording.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { uncountedSummary, workloadResult } from '../../../harness/verdict/conclude.ts';
-import { levelOf } from '../../../harness/verdict/excuses/excuses.ts';
 import { raftCheck } from '../../../harness/verdict/signatures.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
 import { faultActions, faultTotals } from '../faults/fault-history.ts';
@@ -29,7 +29,7 @@ export type Part = string | { readonly title: string; readonly lines: readonly s
 export function checkedLine(run: TestRun): string | undefined {
   const { summary } = workloadResult(run.result);
   const { conclusion, sentence } = run.verdict;
-  return conclusion === 'valid' && !isImported(run) && !sentence.includes(summary)
+  return conclusion === 'valid' && !isImported(run) && !quotes(sentence, summary)
     ? lineOf(uncountedSummary(run.result))
     : undefined;
 }
@@ -56,7 +56,7 @@ export function verdictParts(run: TestRun): Part[] {
 export function remarkParts(run: TestRun, { listsDetails = false, maxWarnings = 200 } = {}): Part[] {
   const { excused = [] } = run.verdict;
   const warnings = runWarnings(run, maxWarnings);
-  const events = listedEvents(excused).filter((event) => levelOf(event) === 'detail');
+  const events = listedEvents(excused).filter((event) => event.level === 'detail');
   const details = listsDetails
     ? [...list(excusedTitle, events.map(excusedLine), String), ...textsAt('detail', runGaps(run)).map(lineOf)]
     : excusedCount(excused);
@@ -70,7 +70,7 @@ export function violationParts(
   omitted: readonly ViolationSection['name'][] = [],
 ): Part[] {
   return [
-    ...(run.verdict.sentence.includes(counterexample.sentence) ? [] : [lineOf(counterexample.sentence)]),
+    ...(quotes(run.verdict.sentence, counterexample.sentence) ? [] : [lineOf(counterexample.sentence)]),
     ...violationSections(counterexample, run).filter(({ name }) => !omitted.includes(name)),
     reductionText(counterexample, run.history),
   ];
@@ -87,7 +87,7 @@ export function incidentParts(run: TestRun): Part[] {
   const { sentence } = verdict;
   const unquoted = problems.filter(
     ({ stage, message }) =>
-      !['environment up', 'system up', 'environment'].includes(stage) || !sentence.includes(message),
+      !['environment up', 'system up', 'environment'].includes(stage) || !quotes(sentence, message),
   );
   return [
     ...forbiddenLogExcerpts(result).flatMap(({ place, lines }) => excerptOf(safeLine(place), lines)),

@@ -68,7 +68,7 @@ export function citedActions(run: TestRun, { failure }: StepReport): readonly Ci
 
 /** Those in which the two values differ, or else those that the message names, as in `order 43 is missing`. */
 function idsIn(
-  { expected = '', actual = '', summary }: Failure,
+  { expected = '', actual = '', summary: usersMessage }: Failure,
   names: readonly string[],
 ): ReadonlySet<number> {
   const surplus = new Map<number, number>();
@@ -83,7 +83,7 @@ function idsIn(
   const isReplaced = new Set(differing.map(([, count]) => Math.sign(count))).size > 1;
   const mayBeAmounts = isReplaced && [actual, expected].some((text) => listElement.test(text));
   if (differing.length > 0 && !mayBeAmounts) return new Set(differing.map(([id]) => id));
-  const named = [...summary.matchAll(/(\w+) #?(\d+)\b/g)].filter(([, word = '']) =>
+  const named = [...usersMessage.matchAll(/(\w+) #?(\d+)\b/g)].filter(([, word = '']) =>
     ['id', ...names].some((name) => name.toLowerCase() === word.toLowerCase()),
   );
   return new Set(named.map(([, , id]) => Number(id)));

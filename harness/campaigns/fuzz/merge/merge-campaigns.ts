@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { openFile } from '../../../../checkers/open-file.ts';
 import { defined } from '../../../core/defined.ts';
 import { realPathIn } from '../../../run-directory/file-in-directory.ts';
-import { distinctOmissions } from '../../runner/omission.ts';
 import { type Campaign, campaignFormat, concludeCampaign } from '../campaign.ts';
 import { copyRun, runNamer, trialsFile, writeFinishedCampaign } from '../campaign-directory.ts';
 import { readTrial } from '../corpus.ts';
@@ -60,14 +59,13 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
   const functions = mergeCoverage(shards.flatMap((each) => each.campaign?.functions ?? []));
   const timings = shards.flatMap((each) => each.campaign?.timing ?? []);
   const isScaledAlike = new Set(timings.map((timing) => JSON.stringify(timing))).size <= 1;
-  const omissions = distinctOmissions(shards.flatMap((each) => each.campaign?.omissions ?? []));
   const campaign = concludeCampaign({
     format: campaignFormat,
     startedAt: new Date().toISOString(),
     plan,
     ended: 'finished',
     missing: [...whatIsMissing(shards)],
-    ...(omissions.length > 0 && { omissions: [...omissions] }),
+    omissions: shards.flatMap((each) => each.campaign?.omissions ?? []),
     notes: [
       ...new Set(shards.flatMap((each) => each.campaign?.notes ?? [])),
       ...(isScaledAlike

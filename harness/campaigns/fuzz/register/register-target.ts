@@ -91,7 +91,7 @@ function featuresOf({ trial, scenario }: TrialTask): readonly string[] {
 
 function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
   const { digest, simulatedMs, events, findings, missingVerdict, operations, unusedFaults = [] } = summary;
-  const { checklist: ofRun, excused, violations: all = [] } = summary.outcome ?? {};
+  const { checklist: ofRun, excused, omissions, violations: all = [] } = summary.outcome ?? {};
   const [finding] = findings;
   const checklist = ofRun && [...ofRun, ...(finding === undefined ? passedFeatureChecks(trial) : [])];
   const isUnknown = finding === undefined && conclusionOf(ownItems(checklist ?? [])) !== 'valid';
@@ -103,7 +103,15 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
     simulatedMs,
     events,
     isUnknown,
-    ...defined({ finding, operations, checklist, excused, extent: summary.extent, feature: trial.feature }),
+    ...defined({
+      finding,
+      operations,
+      checklist,
+      excused,
+      omissions,
+      extent: summary.extent,
+      feature: trial.feature,
+    }),
     ...(isUnknown && missingVerdict),
     ...(violations.length > 0 && { violations }),
     ...(finding === undefined && unusedFaults.length > 0 && { unusedFaults }),

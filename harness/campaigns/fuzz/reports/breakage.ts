@@ -1,9 +1,9 @@
 // What a violation means for the users of a system, for a headline: "log-store loses writes after a power loss".
 
-import { cameBack } from '../../../../checkers/linearizability/explain/deleted-key.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
+import type { Violation } from '../../runner/attempt.ts';
 import { type Campaign, newFindings } from '../campaign.ts';
 import { groupFindings } from '../finding-groups.ts';
 import { isTimedFault } from './campaign-facts.ts';
@@ -104,9 +104,9 @@ export function systemText(name: string): string {
 /** `examples` are violations with this signature. */
 export function symptomOf(
   signature: string,
-  examples: readonly { readonly sentence: string; readonly suspectedLoss?: string }[],
+  examples: readonly Pick<Violation, 'missesDelete' | 'suspectedLoss'>[],
 ): string {
-  if (examples.length > 0 && examples.every(({ sentence }) => sentence.includes(cameBack)))
+  if (examples.length > 0 && examples.every(({ missesDelete }) => missesDelete))
     return 'brings back deleted keys';
   if (examples.length > 0 && examples.every(({ suspectedLoss }) => suspectedLoss !== undefined))
     return 'is missing writes';

@@ -1,9 +1,11 @@
 // What a campaign reports, in every format, alone or as a part of a gate: its findings, the trials without a verdict, and what was exercised.
 
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
+import { addUp } from '../../../../checkers/items.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { textsAt } from '../../../../checkers/remark.ts';
 import { durationText, momentOfDay } from '../../../../checkers/time-text.ts';
+import { quotes } from '../../../../checkers/wording.ts';
 import {
   type Block,
   type Blocks,
@@ -14,14 +16,14 @@ import {
 import { excusedEvents, excusedLead } from '../../../../reports/document/excused-events.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
 import { excusedWarnings } from '../../../../reports/model/verdict/excused-events.ts';
+import { omissionRemarks, omissionsByReason } from '../../../../reports/model/verdict/unchecked-items.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import { distinctOmissions, omissionRemarks, omissionsByReason } from '../../runner/omission.ts';
 import { type Campaign, campaignClaim, decidedTrials, excusedOf, newFindings } from '../campaign.ts';
-import { gapsInRuns } from '../gaps-in-runs.ts';
 import { ineffectiveFaultsOf, ineffectiveOmissions, neverTookEffect } from '../ineffective-faults.ts';
 import { openingOmissions } from '../missed-opening.ts';
+import { raftOmissions } from '../raft-omissions.ts';
 import { trialName } from '../trial-name.ts';
 import { breakagesIn, breakageText, systemText } from './breakage.ts';
 import { campaignAdvice, campaignWarnings, namedFaults, scopeBlocks, subjectText } from './campaign-facts.ts';
@@ -47,11 +49,11 @@ export function campaignDocument(
   // Otherwise the verdict has the reason, and nothing was exercised.
   const hasBegun = ended === 'cannot-start' ? findings.length > 0 : usageError === undefined || trials > 0;
   const ineffective = ineffectiveFaultsOf(campaign);
-  const omissions = distinctOmissions([
+  const omissions = addUp([
     ...(campaign.omissions ?? []),
     ...openingOmissions(campaign.missedOpening),
     ...ineffectiveOmissions(ineffective),
-    ...gapsInRuns(campaign.excused, verdict.checklist),
+    ...raftOmissions(verdict.checklist),
   ]);
   const gaps = hasBegun ? omissionRemarks(omissions, conclusion) : [];
   const others = ineffectiveFaults.filter((name) => !ineffective.includes(name));
@@ -129,7 +131,7 @@ function undecidedTrials({ withoutVerdict, verdict }: Campaign, prefix: string):
     title: `${plural(trials, 'trial')}, such as ${trialName(trial)}`,
     look: conclusionLooks[isHarnessFailure ? 'harness-failure' : 'unknown'],
     blocks: [
-      !verdict.sentence.includes(sentence) && sentence,
+      !quotes(verdict.sentence, sentence) && sentence,
       log && { kind: 'log', ...log },
       run && { kind: 'report', run: prefix + run },
     ],

@@ -45,6 +45,7 @@ const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
   situation: (name) =>
     name === failoverGoal.name ? 'Failover' : `Reached: ${situations[name as Situation] ?? name}`,
   rule: () => 'Each Raft rule holds in its cases, except those not checked',
+  setting: (name) => `The adapter reads the setting '${name}'`,
   call: () => 'Each kind of call succeeds',
   overlap: () => 'Calls are tried during faults',
   workload: (name) => `Workload ${name} reaches a verdict`,

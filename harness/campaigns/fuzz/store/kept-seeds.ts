@@ -4,11 +4,11 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { actions } from '../../../../checkers/actions/steps.ts';
 import { plural } from '../../../../checkers/plural.ts';
+import { type UncheckedItem, unchecked } from '../../../../checkers/unchecked-item.ts';
 import { readMany } from '../../../core/read-many.ts';
 import { awaitWriteCall } from '../../../nemesis/await-write.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
 import { readSavedPlan } from '../../../run-directory/read-run.ts';
-import type { Omission } from '../../runner/omission.ts';
 import { allowsTarget } from './draw-targets.ts';
 import { type DrawnSettings, drawnSettings, drawTest, trialConfig } from './draw-test.ts';
 import {
@@ -24,7 +24,7 @@ import {
 export async function keptTests(
   corpus: string,
   search: StoreSearch,
-  onOmission?: (omission: Omission) => void,
+  onOmission?: (omission: UncheckedItem) => void,
 ): Promise<readonly TrialConfig[]> {
   const tests = new Map<string, TrialConfig>();
   for (const workload of search.workloads) {
@@ -70,13 +70,12 @@ function allowsNodes({ nodes, largerSizes }: StoreSearch, drawn: DrawnSettings):
   return largerSizes !== undefined && largerSizes.length > 0;
 }
 
-function resized({ nodes = 3 }: DrawnSettings): Omission {
-  return {
+function resized({ nodes = 3 }: DrawnSettings): UncheckedItem {
+  return unchecked({
     level: 'warning',
-    kind: 'other',
     name: `the corpus's trials with ${plural(nodeCount(nodes), 'node')}`,
     why: 'this campaign has other nodes; list both numbers in `fuzz.sizes`, or delete the corpus',
-  };
+  });
 }
 
 /** Actions ignore `keepConnections` unless their adapter rolls back, so the trial is the same without it. */

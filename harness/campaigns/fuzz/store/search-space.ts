@@ -1,8 +1,8 @@
 // What the tests of a store's fuzz campaign are drawn from.
 
 import { actions } from '../../../../checkers/actions/steps.ts';
+import type { UncheckedItem } from '../../../../checkers/unchecked-item.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
-import type { Omission } from '../../runner/omission.ts';
 import type { FuzzOptions } from '../fuzz-options.ts';
 import type { SystemTiming } from '../system-timing.ts';
 
@@ -31,7 +31,7 @@ export interface StoreSearch {
   readonly fixed: Omit<SavedConfig, 'workload'>;
   readonly workloads: readonly SearchedWorkload[];
   /** Workloads that the store serves but that cannot run, each with its reason. */
-  readonly leftOut?: readonly Omission[];
+  readonly leftOut?: readonly UncheckedItem[];
   readonly faults: readonly string[];
   /** Faults that the campaign does not cover, but that a theme or a trial in the corpus may have. */
   readonly undrawnFaults?: readonly string[];

@@ -2,6 +2,7 @@
 
 import { actions } from '../../../../checkers/actions/steps.ts';
 import { makeLiveChecker } from '../../../../checkers/online/make-live-checker.ts';
+import { unchecked } from '../../../../checkers/unchecked-item.ts';
 import { allWorkloads, workloads } from '../../../../workloads/registry.ts';
 import { canStopWithoutClients } from '../../../controller/fail-fast/watch-internals.ts';
 import { UsageError } from '../../../core/errors.ts';
@@ -46,12 +47,14 @@ export async function searchedWorkloads(
   }
   return {
     workloads: planned,
-    leftOut: [...refusals].map(([name, { message }]) => ({
-      level: workload === undefined ? 'detail' : 'warning',
-      kind: 'workload',
-      name,
-      why: message,
-    })),
+    leftOut: [...refusals].map(([name, { message }]) =>
+      unchecked({
+        level: workload === undefined ? 'detail' : 'warning',
+        kind: 'workload',
+        name,
+        why: message,
+      }),
+    ),
   };
 }
 

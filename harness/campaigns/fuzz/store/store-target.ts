@@ -1,6 +1,7 @@
 // Fuzzes any store, in the simulator or in real time. Each trial is a whole test, and the corpus holds run directories.
 
 import { countsAgainstStore, withViolationsAccepted } from '../../../../checkers/checklist.ts';
+import { type UncheckedItem, unchecked } from '../../../../checkers/unchecked-item.ts';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
@@ -8,7 +9,6 @@ import { planConfig } from '../../../plan/plan-config.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
 import { requireSimulator } from '../../../simulator/launch.ts';
 import type { Activity } from '../../../terminal/activity-file.ts';
-import type { Omission } from '../../runner/omission.ts';
 import type { ExpectedViolation } from '../../runner/policy.ts';
 import type { Shard } from '../../runner/shard.ts';
 import { unpackStoreImages } from '../../simulation/store-images.ts';
@@ -203,7 +203,7 @@ function hasOpening({ firstSeed, lastSeed }: FuzzPlan): boolean {
   return firstSeed !== lastSeed;
 }
 
-function leftOutOf(search: StoreSearch, options: SearchOptions, system: System): readonly Omission[] {
+function leftOutOf(search: StoreSearch, options: SearchOptions, system: System): readonly UncheckedItem[] {
   const { consistency = 'linearizable' } = options;
   const hasDeletes = system.deletesRegisters === true && consistency === 'linearizable';
   const ofRegisters = registerOmissions({
@@ -218,17 +218,19 @@ function leftOutOf(search: StoreSearch, options: SearchOptions, system: System):
   ];
 }
 
-function overriddenExceptions({ except = [] }: SearchOptions, { faults }: StoreSearch): readonly Omission[] {
+function overriddenExceptions(
+  { except = [] }: SearchOptions,
+  { faults }: StoreSearch,
+): readonly UncheckedItem[] {
   const both = except.filter((fault) => faults.includes(fault)).join(',');
   return both === ''
     ? []
     : [
-        {
+        unchecked({
           level: 'warning',
-          kind: 'other',
           name: `applying --except ${both}`,
           why: '--nemesis names the same',
-        },
+        }),
       ];
 }
 

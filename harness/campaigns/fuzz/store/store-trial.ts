@@ -8,7 +8,7 @@ import { extentOf } from '../../../../checkers/coverage/extent.ts';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../../../checkers/faults/rare-places.ts';
 import { countInvocations } from '../../../../checkers/history/operation-kinds.ts';
-import { isRoutine, uncheckedEvents } from '../../../../reports/model/verdict/excused-events.ts';
+import { isRoutine } from '../../../../reports/model/verdict/excused-events.ts';
 import type { HarnessProblem } from '../../../api/run.ts';
 import { writeReports } from '../../../check/write-reports.ts';
 import type { TestPlan } from '../../../controller/state/test-plan.ts';
@@ -26,6 +26,7 @@ import { checkLabel } from '../../../terminal/run-status.ts';
 import {
   isNamedIn,
   onePerSignature,
+  sharedItems,
   signatureOf,
   testedImage,
   type Violation,
@@ -119,8 +120,7 @@ export async function runStoreTrial(
 function asCutOff(trial: StoreTrial): StoreTrial {
   const { seed, digest, simulatedMs, events, finding, excused: all = [] } = trial.line;
   if (finding !== undefined || missingVerdict(trial.line) === undefined) return trial;
-  const gaps = uncheckedEvents(all);
-  const excused = all.filter((event) => !gaps.includes(event) && !isRoutine(event));
+  const excused = all.filter((event) => !isRoutine(event));
   return {
     line: { seed, digest, simulatedMs, events, isUnknown: true, isCutOff: true, note: timeWasUp, excused },
     [Symbol.asyncDispose]: () => trial[Symbol.asyncDispose](),
@@ -223,7 +223,7 @@ async function trialOf(
 /** A valid run is not checked again. */
 async function validOutcome(directory: string): Promise<Partial<TrialLine>> {
   const run = await readSavedRun(directory);
-  return { ...defined({ checklist: run.checklist, excused: run.excused }), ...testedIn(run) };
+  return { ...sharedItems(run), ...testedIn(run) };
 }
 
 function testedIn(run: Pick<TestRun, 'plan' | 'history'>): Pick<TrialLine, 'extent' | 'unusedFaults'> {
@@ -234,7 +234,7 @@ function testedIn(run: Pick<TestRun, 'plan' | 'history'>): Pick<TrialLine, 'exte
 function outcomeOf(run: TestRun, { stopped }: Execution, repeats: boolean | undefined): Partial<TrialLine> {
   const { sentence } = run.verdict;
   const checklist = trialChecklist(run, stopped);
-  const shown = { checklist, ...defined({ excused: run.verdict.excused }), ...testedIn(run) };
+  const shown = { ...sharedItems({ ...run.verdict, checklist }), ...testedIn(run) };
   const conclusion = conclusionOf(ownItems(checklist));
   if (conclusion === 'valid') return shown;
   if (conclusion === 'harness-failure')

@@ -1,12 +1,12 @@
 // Runs the trials of one campaign of a store, and applies what it learns from each to the later ones.
 
 import { isDeepStrictEqual } from 'node:util';
+import { type UncheckedItem, unchecked } from '../../../../checkers/unchecked-item.ts';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
 import { isWrongResult } from '../../runner/attempt.ts';
 import { acceptedNames, isAbout, today } from '../../runner/expected-violations.ts';
-import type { Omission } from '../../runner/omission.ts';
 import type { ExpectedViolation } from '../../runner/policy.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { PlannedTrial, TrialControl, TrialResult } from '../fuzz-target.ts';
@@ -36,7 +36,7 @@ const minTimesReached = 30;
 
 export class StoreTrials {
   search: OpeningSearch;
-  readonly omissions: Omission[] = [];
+  readonly omissions: UncheckedItem[] = [];
   readonly unreadable = new UnreadableTrials();
   readonly #setup: Setup;
   /** The signatures of the crashes, invariants and assertions that an open-ended campaign has found. */
@@ -60,7 +60,7 @@ export class StoreTrials {
     const isDefault = this.#setup.options.nemesis === undefined;
     const skipped = isDefault && isDiskless(defined({ diskCalls })) ? pointlessWithoutDisk(search) : [];
     const why = 'no node wrote to its disk when the store was measured; --nemesis can name them';
-    for (const name of skipped) this.omissions.push({ level: 'detail', kind: 'fault', name, why });
+    for (const name of skipped) this.omissions.push(unchecked({ level: 'detail', kind: 'fault', name, why }));
     const faults = search.faults.filter((fault) => !skipped.includes(fault));
     this.search = { ...search, ...figures, faults, ...defined({ targeted }) };
   }
@@ -184,7 +184,9 @@ export class StoreTrials {
     )
       return trial;
     if (!this.#impossible.has(fault))
-      this.omissions.push({ level: 'warning', kind: 'fault', name: fault, why: note, isOfMachine: true });
+      this.omissions.push(
+        unchecked({ level: 'warning', kind: 'fault', name: fault, why: note, isOfMachine: true }),
+      );
     this.#impossible.add(fault);
     const isOther = (name: string): boolean => name !== fault;
     this.search = {

@@ -1,9 +1,9 @@
 // Annotations for a GitHub Actions job. GitHub shows at most ten errors and ten warnings per step, so the last one of each
 // level reports the overflow.
 
+import { omissionsByReason } from '../../../../reports/model/verdict/unchecked-items.ts';
 import { safeText, shortened } from '../../../../reports/text/safe-text.ts';
 import { newFindings } from '../../fuzz/campaign.ts';
-import { omissionsByReason } from '../../runner/omission.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 import { notesOn, testName } from './test-names.ts';

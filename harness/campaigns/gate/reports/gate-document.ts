@@ -3,16 +3,17 @@
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { textsAt } from '../../../../checkers/remark.ts';
 import { durationText, momentOfDay } from '../../../../checkers/time-text.ts';
-import type {
-  Block,
-  Blocks,
-  Document,
-  DocumentCase,
-  DocumentSection,
+import {
+  type Block,
+  type Blocks,
+  type Document,
+  type DocumentCase,
+  type DocumentSection,
+  inFiles,
 } from '../../../../reports/document/document.ts';
-import { inFiles } from '../../../../reports/document/document.ts';
 import { excusedEvents, excusedLead } from '../../../../reports/document/excused-events.ts';
-import { eventLines, excusedWarnings } from '../../../../reports/model/verdict/excused-events.ts';
+import { excusedWarnings, listedLines } from '../../../../reports/model/verdict/excused-events.ts';
+import { omissionRemarks } from '../../../../reports/model/verdict/unchecked-items.ts';
 import { defined } from '../../../core/defined.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
@@ -21,7 +22,6 @@ import { campaignDocument, factsOf } from '../../fuzz/reports/campaign-document.
 import { campaignWarnings } from '../../fuzz/reports/campaign-facts.ts';
 import { faultCountBlocks, faultsSection } from '../../fuzz/reports/fault-counts.ts';
 import type { RunDetails } from '../../fuzz/reports/finding-pictures.ts';
-import { omissionRemarks } from '../../runner/omission.ts';
 import { blockedClause, withBlockedReason } from '../blocked-text.ts';
 import { type GateVerdict, imagesOf } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
@@ -150,7 +150,7 @@ function caseOf(test: TestOutcome, { gate, today }: GateVerdict, directory: stri
   const attempts = gate.results[testCase.name]?.attempts ?? [];
   const kind = state === 'expected' ? 'skipped' : looks[state].tone === 'bad' ? 'failure' : 'error';
   const message = state === 'violation' ? sentence : (note ?? sentence);
-  const rows = attempts.flatMap(({ excused = [] }) => eventLines(excused));
+  const rows = attempts.flatMap(listedLines);
   const report = folder && `${folder}/report.html`;
   return {
     ...testCase,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { met, notShown, violated } from '../../../../checkers/checklist.ts';
+import { unchecked } from '../../../../checkers/unchecked-item.ts';
 import { failoverGoal } from '../../../verdict/checks/judge-failover.ts';
 import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
 import { campaignPage } from '../../fuzz/reports/formats.fixture.ts';
@@ -104,10 +105,10 @@ it('a campaign alone says so too', () => {
 it('what one system has shown does not count for another', () => {
   const full = runOf(3, { partition: 2, kill: 2 });
   const checklist = [...full.checklist, met(failoverGoal, '', { count: 2, unit: 'failovers' })];
-  const excused = [
-    { excuse: 'no-failover', signature: 'failover', sentence: 's', reason: 'no leader', count: 1 },
+  const omissions = [
+    unchecked({ level: 'warning', name: 'failover', why: 'no leader', closedBy: failoverGoal }),
   ];
-  const gate = gateOf([test('a', { ...full, checklist }, 'etcd'), test('b', { ...runOf(3, {}), excused })]);
+  const gate = gateOf([test('a', { ...full, checklist }, 'etcd'), test('b', { ...runOf(3, {}), omissions })]);
   expect(rowsOf(gate).filter((row) => !row.startsWith('Linearizability'))).toEqual([
     'Every node comes back (my-store) | not checked | no node was seen to survive a restart',
     'Failover (my-store) | not checked | no leader',
@@ -124,14 +125,12 @@ it('a gate with a test without counts claims no counts', () => {
 });
 
 it('the headline says if several nodes showed no replication', () => {
-  const excused = [
-    { excuse: 'unshown-replication', signature: 'replication', sentence: 's', reason: 'r', count: 1 },
-  ];
-  expect(gateHeadline(concluded(gateOf([test('a', { ...runOf(3, { kill: 1 }), excused })])))).toBe(
+  const omissions = [unchecked({ level: 'warning', name: 'replication', why: 'r', isInHeadline: true })];
+  expect(gateHeadline(concluded(gateOf([test('a', { ...runOf(3, { kill: 1 }), omissions })])))).toBe(
     'my-store passed the gate (3 nodes, 1 fault, 1,000 operations), which did not test replication',
   );
   const beside = (nodes: number) =>
-    gateHeadline(concluded(gateOf([test('a', { ...runOf(3, {}), excused }), test('b', runOf(nodes, {}))])));
+    gateHeadline(concluded(gateOf([test('a', { ...runOf(3, {}), omissions }), test('b', runOf(nodes, {}))])));
   expect(beside(1)).toMatch(/did not test replication$/);
   expect(beside(3)).toMatch(/did not test replication in some runs$/);
 });

@@ -4,6 +4,7 @@ import { openDetails } from '../../../../checkers/checklist.ts';
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
+import { omissionsText } from '../../../../reports/model/verdict/unchecked-items.ts';
 import { verdictSentence } from '../../../verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim, trialCounts } from '../../fuzz/campaign.ts';
 import {
@@ -16,7 +17,6 @@ import {
   systemText,
 } from '../../fuzz/reports/breakage.ts';
 import { signatureOf } from '../../runner/attempt.ts';
-import { omissionsText } from '../../runner/omission.ts';
 import { type GateVerdict, listedOutcomes } from '../conclude-gate.ts';
 import { countTests } from '../listed-tests.ts';
 import { newViolationOf, type TestOutcome } from '../test-outcome.ts';
@@ -30,9 +30,8 @@ export function gateHeadline(verdict: GateVerdict): string {
   const whole = verdict.gate.isRepetition ? 'the repeated test' : 'the gate';
   if (conclusion === 'violation') return `${subject} failed ${whole}`;
   if (conclusion !== 'valid') return whyUndecided(verdict);
-  // Several nodes in the headline suggest that replication was tested.
   const untested = omissionsText(
-    verdict.omissions.filter(({ isOfMachine, name }) => isOfMachine ?? /^replication(?:$| )/.test(name)),
+    verdict.omissions.filter(({ isOfMachine, isInHeadline }) => isOfMachine ?? isInHeadline),
   );
   const but = untested === '' ? '' : `, which did not test ${untested}`;
   const extent = hasRuns(verdict.extent) ? ` (${extentText(verdict.extent)})` : '';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Checklist, met, notShown, violated } from '../../../../checkers/checklist.ts';
-import { outageWords } from '../../../../checkers/coverage/outages.ts';
+import { excused, faultOutage } from '../../../../checkers/excused-event.ts';
 import { oneRun } from '../../../../checkers/item-evidence.ts';
+import { unchecked } from '../../../../checkers/unchecked-item.ts';
 import { tableRows } from '../../../../reports/testdata/table-rows.ts';
 import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
 import { campaignPage } from '../../fuzz/reports/formats.fixture.ts';
@@ -85,13 +86,22 @@ describe('the guarantees of a gate', () => {
 
   it('begin with what held if the gate is valid, and count its outages in one line', () => {
     const outage = (faults: string) => {
-      const sentence = `${outageWords} ${faults} faults`;
-      return { excuse: 'tolerated', signature: sentence, sentence, reason: 'it may', count: 2 };
+      const sentence = `no operation succeeded during ${faults} faults`;
+      return excused({
+        excuse: faultOutage,
+        level: 'detail',
+        signature: sentence,
+        sentence,
+        reason: 'it may',
+        count: 2,
+      });
     };
-    const excused = [outage('kill'), outage('pause')];
-    const omissions = [{ level: 'warning', kind: 'fault', name: 'power', why: 'no time' }] as const;
+    const outages = [outage('kill'), outage('pause')];
+    const omissions = [
+      unchecked({ level: 'warning', kind: 'fault', name: 'power', why: 'no time' }),
+    ] as const;
     const verdict = concluded(
-      gateOf([[test('a'), attempt('valid', { checklist: held, excused })]], { omissions }),
+      gateOf([[test('a'), attempt('valid', { checklist: held, excused: outages })]], { omissions }),
     );
     expect(tableRows(gatePage(verdict), 'Guarantees').map(({ Status }) => Status)).toEqual(['met', 'met']);
     expect(gatePage(verdict)).toContain('4 outages during faults');
@@ -115,8 +125,8 @@ describe('the guarantees of a gate', () => {
 
   it('list a missing failover once, as not checked, with its names as code', () => {
     const reason = 'add `leads` to the adapter';
-    const excused = [{ excuse: 'no-failover', signature: 'failover', sentence: 's', reason, count: 1 }];
-    const run = attempt('valid', { checklist: held, excused });
+    const omissions = [unchecked({ level: 'warning', name: 'failover', why: reason })];
+    const run = attempt('valid', { checklist: held, omissions });
     const verdict = concluded(
       gateOf([
         [test('a'), run],

@@ -2,10 +2,10 @@
 
 import type { EvidenceUnit } from '../../../../checkers/item-evidence.ts';
 import { type StatusRow, worstFirst } from '../../../../reports/html/status-list.ts';
+import { omissionsByReason } from '../../../../reports/model/verdict/unchecked-items.ts';
 import { capitalized } from '../../../../reports/model/violation/describe-violation.ts';
 import { harnessGoal } from '../../../verdict/run-checklist.ts';
 import { guaranteeRows, type Sighting, sightingOf } from '../../fuzz/reports/guarantee-rows.ts';
-import { omissionsByReason } from '../../runner/omission.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import { rowIdOf } from '../listed-tests.ts';
 import { requirementsOf } from '../requirements.ts';

@@ -2,8 +2,8 @@
 
 import { plural } from '../../../../checkers/plural.ts';
 import { durationText } from '../../../../checkers/time-text.ts';
-import type { Blocks } from '../../../../reports/document/document.ts';
-import { inFiles, inLogsAndFiles, type TestRow } from '../../../../reports/document/document.ts';
+import { quotes } from '../../../../checkers/wording.ts';
+import { type Blocks, inFiles, inLogsAndFiles, type TestRow } from '../../../../reports/document/document.ts';
 import { conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
 import { statusLooks } from '../../../../reports/html/status-list.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
@@ -88,9 +88,9 @@ export function testEntry(test: TestOutcome, place: Place) {
   // The run's own sentence is about its first violation, which may be accepted.
   const sentence = violation && violation !== violations[0] ? violation.sentence : attempt && attempt.reason;
   const rows = violations
-    .filter((each) => !sentence?.includes(each.sentence))
+    .filter((each) => !quotes(sentence ?? '', each.sentence))
     .map(({ key, sentence }) =>
-      key === undefined || sentence.includes(' on key ') ? sentence : `key ${key}: ${sentence}`,
+      key === undefined || quotes(sentence, `key ${key}`) ? sentence : `key ${key}: ${sentence}`,
     );
   const why = shellWords(['faultline', 'why', `${directory}/${folder}`]);
   // On another machine, a run's adapter is loaded only if the command names it.

@@ -46,5 +46,5 @@ function reportError({ plan, state }: RunningTest, error: unknown): void {
     return state.warn(`Raft's rules were not checked to the end: ${errorText(error)}`);
   state.problem('Raft messages', error);
   // The event whose observer found the error is not in the history yet.
-  if (state.currentStage === 'operations') queueMicrotask(() => state.endForProblem());
+  if (state.currentStage === 'operations') queueMicrotask(() => state.end.forProblem());
 }

@@ -1,5 +1,6 @@
 // The part of the opening with large values. No other trial has them, since they can triple what a store costs.
 
+import { unchecked } from '../../../../../checkers/unchecked-item.ts';
 import type { NodeName } from '../../../../core/environment.ts';
 import { UsageError } from '../../../../core/errors.ts';
 import { awaitWriteCall } from '../../../../nemesis/await-write.ts';
@@ -37,7 +38,7 @@ export async function withLargeValues(
 }
 
 function leftOut(search: StoreSearch, why: string): StoreSearch {
-  const omission = { level: 'detail', kind: 'other', name: 'large values', why } as const;
+  const omission = unchecked({ level: 'detail', name: 'large values', why });
   return { ...search, leftOut: [...(search.leftOut ?? []), omission] };
 }
 

@@ -1,0 +1,47 @@
+// Checks that the healed system serves as before, and that each node has come back and caught up.
+
+import { liveness } from '../../../checkers/faults/liveness.ts';
+import { unrecoveredNodesResult } from '../../../checkers/faults/unrecovered-nodes.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
+import { idleReplicas } from '../notes/idle-replicas.ts';
+import { operatorRestarts } from '../notes/operator-restarts.ts';
+import { uncheckedFollowers } from '../notes/unchecked-followers.ts';
+import { uncomparedLaps } from '../notes/uncompared-laps.ts';
+import type { CheckedRun } from './check.ts';
+import { asOneCheck, combine, nothingToSay, type Outcome, withItems, withOpenItems } from './outcome.ts';
+import { withRecordedRecovery } from './recorded-recovery.ts';
+import { judgeRecovery, nodesCheck, type Recovery } from './recovery.ts';
+import { withActivity } from './stall-activity.ts';
+
+const recoveries = new WeakMap<JudgedRun, Recovery>();
+
+/** The workload's check needs it too, for its deadlines. */
+export function recoveryOf(run: JudgedRun): Recovery {
+  return recoveries.getOrInsertComputed(run, () =>
+    withRecordedRecovery(judgeRecovery(run), run.recordedChecks ?? {}),
+  );
+}
+
+export function hasRecovered(run: JudgedRun): boolean {
+  const { stall, nodes } = recoveryOf(run);
+  return stall === undefined && (nodes?.parts?.[nodesCheck]?.validity ?? 'valid') === 'valid';
+}
+
+export function checkRecovery(run: CheckedRun): Outcome {
+  const { stall, nodes = nothingToSay, behind } = recoveryOf(run);
+  const followers = uncheckedFollowers(run, behind);
+  const cluster = stall === undefined ? replacedNodes(run) : withActivity(stall, liveness, run.raftFindings);
+  return withItems(combine(cluster, withOpenItems(nodes, followers.items)), [
+    ...operatorRestarts(run),
+    ...uncomparedLaps(run),
+    ...idleReplicas(run, behind),
+    ...followers.events,
+  ]);
+}
+
+/** A node that another has replaced may refuse all calls, and the result says so. */
+function replacedNodes(run: JudgedRun): Outcome {
+  const result = hasRecovered(run) ? unrecoveredNodesResult(run.timeline.history) : undefined;
+  return result === undefined ? nothingToSay : asOneCheck(liveness, result, oneRun);
+}
