@@ -15,13 +15,13 @@ import { findingPath, findingsDirectory } from '../campaigns/gate/findings/findi
 import { measureFinding } from '../campaigns/gate/findings/measure-finding.ts';
 import { maxTries, passChanceText, type Reproduction, triesFor } from '../campaigns/gate/findings/tries.ts';
 import { configFromHere } from '../campaigns/gate/system-from-here.ts';
-import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { reproducesKinds, signatureOf } from '../campaigns/runner/attempt.ts';
 import { today } from '../campaigns/runner/expected-violations.ts';
 import { findingName } from '../campaigns/runner/finding-name.ts';
 import { focused, mainViolation } from '../campaigns/runner/main-violation.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
+import { trustedConfig } from '../campaigns/why/replay/trusted-config.ts';
 import { causeFile } from '../campaigns/why/save-cause.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';

@@ -13,16 +13,15 @@ import { citedActionLines } from '../../reports/model/violation/cited-actions.ts
 import { violationSections } from '../../reports/model/violation/describe-violation.ts';
 import { reportLink } from '../../reports/text/report-link.ts';
 import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
-import { exceptionsOf } from '../campaigns/evidence/log-evidence.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { showCauseInSeries } from '../campaigns/gate/show-cause.ts';
-import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { signatureOf } from '../campaigns/runner/attempt.ts';
 import { type FocusedRun, focused, mainViolation, signaturesIn } from '../campaigns/runner/main-violation.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { storyOf } from '../campaigns/runner/run-violation.ts';
 import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
 import { otherArchitecture } from '../campaigns/simulation/other-architecture.ts';
+import { exceptionsOf } from '../campaigns/why/evidence/log-evidence.ts';
 import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
 import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.ts';
 import type { NotReproduced, SearchOptions } from '../campaigns/why/exact/search-exact-run.ts';
@@ -31,6 +30,7 @@ import { explainInexactRun } from '../campaigns/why/inexact/explain-inexact-run.
 import { failureRateText } from '../campaigns/why/inexact/failure-rate.ts';
 import { prepareRepeat } from '../campaigns/why/inexact/retry.ts';
 import { linkCause, type OriginalRun } from '../campaigns/why/link-cause.ts';
+import { trustedConfig } from '../campaigns/why/replay/trusted-config.ts';
 import { endingAtViolation } from '../campaigns/why/rerun-config.ts';
 import { Rerunner } from '../campaigns/why/rerunner.ts';
 import { type Answer, addEvidence } from '../campaigns/why/save-cause.ts';

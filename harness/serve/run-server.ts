@@ -16,12 +16,12 @@ import { type LiveFigures, livePage } from '../../reports/html/run-browser/live-
 import { runListPage } from '../../reports/html/run-browser/run-list.ts';
 import { sentenceParts } from '../../reports/model/verdict/sentence-parts.ts';
 import { listResults } from '../campaigns/gate/gate-results.ts';
-import { makeTrendPage } from '../campaigns/trends/make-trend-page.ts';
 import { runListing } from '../run-directory/list-runs.ts';
 import { LiveRun } from '../run-directory/live-run.ts';
 import { readSavedPlan, readSavedRun } from '../run-directory/read-run.ts';
 import { reasonForPage } from './reason-for-page.ts';
 import { filesOf, runDirectory, runFile } from './run-files.ts';
+import { makeTrendPage } from './trends/make-trend-page.ts';
 import { fitsIntoZip, zippedRun } from './zipped-run.ts';
 
 const liveIntervalMs = 1_000;

@@ -13,13 +13,13 @@ import {
 import type { TestRun } from '../../run-directory/finished-run.ts';
 import { openRunDirectory } from '../../run-directory/run-directory.ts';
 import { readSimulationFacts } from '../../simulator/simulation-facts.ts';
-import { collectEvidence } from '../evidence/collect-evidence.ts';
-import { electionSteps } from '../evidence/election-steps.ts';
-import { withLogEvidence } from '../evidence/log-evidence.ts';
-import { Inspector, savedPlanFromHere } from '../inspection/inspector.ts';
 import { signatureOf } from '../runner/attempt.ts';
 import { type RunViolation } from '../runner/run-violation.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
+import { collectEvidence } from './evidence/collect-evidence.ts';
+import { electionSteps } from './evidence/election-steps.ts';
+import { withLogEvidence } from './evidence/log-evidence.ts';
+import { Inspector, savedPlanFromHere } from './inspection/inspector.ts';
 
 export const causeFile = 'cause.json';
 

@@ -1,4 +1,4 @@
-// The journal: one JSON object per line and event. Its reader is harness/campaigns/inspection/journal.ts.
+// The journal: one JSON object per line and event. Its reader is harness/campaigns/why/inspection/journal.ts.
 #ifndef INSPECTION_JOURNAL_H
 #define INSPECTION_JOURNAL_H
 
