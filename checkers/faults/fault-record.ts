@@ -170,12 +170,12 @@ const evidenceMembers = {
   timeoutMs: number,
   pauseMs: number,
   crashed: flag,
+  /** The lap was not compared with the warm-up, because a crash had decided the run. */
+  afterCrash: flag,
   /** A node kept exiting during the laps. */
   keepsCrashing: flag,
   /** How many laps began after the timeout. */
   sampledLaps: number,
-  slowdowns: json,
-  /** The kinds of calls that were still far slower at the timeout, with their medians in the warm-up and then. */
 } as const;
 
 /** What a call observed on one node. */

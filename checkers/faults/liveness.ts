@@ -48,9 +48,6 @@ export type LostService = {
   readonly refusal?: string;
 };
 
-/** Why another closing lap follows one whose errors may be chance. */
-export const doubtReason = 'an error may have become more frequent';
-
 /** Whether the nemesis call only waits for the cluster, and changes nothing. */
 export function isWait(f: string): boolean {
   return f === awaitLeaderCall || f === awaitRecoveryCall;

@@ -14,11 +14,8 @@ import type { RunDirectory } from '../run-directory/run-directory.ts';
 import { judgedRun } from '../verdict/check-run.ts';
 import { controlOf } from '../verdict/checks/control-facts.ts';
 import { controlDirectory, wrongResultsOf } from '../verdict/checks/judge-control.ts';
-import { tooFewCalls, withoutControl, withoutFaults } from '../verdict/excuses/end-excuses.ts';
+import { withoutControl, withoutFaults } from '../verdict/excuses/end-excuses.ts';
 import type { JudgedRun } from '../verdict/excuses/excuse.ts';
-import { shortfallOf, stalledWrite } from '../verdict/laps/compare-laps.ts';
-import { controlLapsFor } from '../verdict/laps/weigh-laps.ts';
-import type { Lap } from '../verdict/timeline.ts';
 import type { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
 
@@ -26,32 +23,20 @@ import type { TestPlan } from './state/test-plan.ts';
 export const unfinishedControl: Control = { failures: [], errorShares: {}, isPartial: true };
 
 export function needsControl(excused: readonly ExcusedEvent[] = []): boolean {
-  return excused.some(({ excuse }) => [withoutControl, tooFewCalls].some(({ id }) => id === excuse));
+  return excused.some(({ excuse }) => excuse === withoutControl.id);
 }
 
 /** Faults make a run longer, so the control gets the run's actual times. Its records and sessions are then at least as old. */
-export function controlTiming(run: JudgedRun) {
-  const { timeline } = run;
+export function controlTiming({ timeline }: JudgedRun) {
   const startMs = (phase: string): number => Math.ceil(timeline.timeOf(phase) / nanosPerMs);
   const [warmUpMs, recoveryMs, recheckMs] = [startMs('main'), startMs('recovery'), startMs('recheck')];
-  const samples = timeline.lastLaps.flatMap((lap) => lapsToRepeat(lap, run) ?? []);
+  const samples = timeline.lastLaps.flatMap(({ sampledLaps }) => sampledLaps ?? []);
   return {
-    ...(samples.length > 0 && { extraLaps: controlLapsFor(Math.max(...samples)) }),
+    ...(samples.length > 0 && { extraLaps: Math.max(...samples) }),
     warmUpMs,
     timeLimitMs: Math.max(warmUpMs + 1, recoveryMs),
     ...(recheckMs < Infinity && { quietTimeMs: recheckMs - recoveryMs }),
   };
-}
-
-/** Undefined unless the control needs more laps: to measure an error, or because laps that wrote may have used up a quota. */
-function lapsToRepeat(lap: Lap, { plan, timeline }: JudgedRun): number | undefined {
-  const isStall = stalledWrite(lap, plan, timeline) !== undefined;
-  const { rises = [], silences = [] } = isStall ? {} : shortfallOf(lap, plan, timeline).weighing;
-  const [, secondLap] = timeline.lapStarts(lap);
-  const hasWritten =
-    secondLap !== undefined && timeline.lastWriteAt(lap.to) > timeline.history.time(secondLap);
-  const mayBeQuota = (isStall || silences.length > 0) && hasWritten && !lap.isLate;
-  return rises.length > 0 || mayBeQuota ? lap.sampledLaps : undefined;
 }
 
 /** Reads the control run in `directory`. One with a violation of its own is copied into the directory of the run that it is for. */

@@ -2,7 +2,6 @@
 
 export type AdditionName =
   | 'laps'
-  | 'error-sample'
   | 'failover'
   | 'early-timeouts'
   | 'late-faults'

@@ -28,6 +28,3 @@ export function lapSize({
   const calls = clients * Math.min(bursts, maxBursts);
   return { clients, calls, lengthMs: Math.floor((1000 * calls) / rate) };
 }
-
-/** Why a lap is skipped once a crash has decided the run. Saved runs contain this text. */
-export const crashedReason = 'a node crashed';

@@ -93,10 +93,9 @@ export interface Control {
   readonly afterCrash?: readonly string[];
   /** Its laps after the recovery timeout, before and after the quiet time. In place of laps that followed an exit, its calls before that. */
   readonly calls?: { readonly closing: Tally; readonly late: Tally };
-  readonly hasExited?: true;
   /** By signature, the share of the writes that a node lacked. */
   readonly errorShares: Readonly<Record<string, number>>;
-  /** By kind of call that stayed slow, its median in the last closing lap. */
+  /** By kind of call, its median in the laps after the recovery timeout. */
   readonly slowMs?: Readonly<Record<string, number>>;
   /** By property, how long it took to hold. */
   readonly waits?: Readonly<Record<string, Wait>>;

@@ -20,12 +20,11 @@ export interface ServiceCount extends Service {
   readonly errors: Readonly<Record<string, number>>;
 }
 
-/** A service may have several entries, as in pooled laps. */
 export type Tally = readonly ServiceCount[];
 
 export const serviceKey = ({ node, call }: Service): string => `${node} ${call}`;
 
-const isAnswered = ({ error }: CountedCall): boolean => error === undefined;
+export const isAnswered = ({ error }: CountedCall): boolean => error === undefined;
 
 export function tallyOf(calls: readonly CountedCall[]): Tally {
   return [...Map.groupBy(calls, serviceKey).values()].map((own) => {
@@ -36,35 +35,24 @@ export function tallyOf(calls: readonly CountedCall[]): Tally {
   });
 }
 
-/** Errors before a service's first answer belong to its start. */
-export function tallyOfWarmUp(calls: readonly CountedCall[]): Tally {
-  return tallyOf([...Map.groupBy(calls, serviceKey).values()].flatMap(fromFirstAnswer)).filter(hasAnswers);
+/** Leaves out the services that answer nothing, such as a standby's writes. */
+export function servedTallyOf(calls: readonly CountedCall[]): Tally {
+  return tallyOf(calls).filter(({ answers }) => answers > 0);
 }
 
-/** A client's first calls may meet a stale connection, or an election. They count only for a service that got no others. */
-export function tallyOfLap(calls: readonly CountedCall[]): Tally {
-  const counted = [...Map.groupBy(calls, ({ client }) => client).values()].flatMap(fromFirstAnswer);
-  const made = new Set(counted.map(serviceKey));
-  return tallyOf([...counted, ...calls.filter((each) => !made.has(serviceKey(each)))]);
+/** Leaves out the errors before the first answer of their service or their client: those of a start, an election or a stale connection. */
+export function sinceFirstAnswers<Call extends CountedCall>(calls: readonly Call[]): readonly Call[] {
+  const groups = [
+    ...Map.groupBy(calls, serviceKey).values(),
+    ...Map.groupBy(calls, ({ client }) => client).values(),
+  ];
+  const early = new Set(groups.flatMap((own) => own.slice(0, Math.max(0, own.findIndex(isAnswered)))));
+  return calls.filter((each) => !early.has(each));
 }
 
-function fromFirstAnswer(calls: readonly CountedCall[]): readonly CountedCall[] {
-  return calls.slice(Math.max(0, calls.findIndex(isAnswered)));
-}
-
-export function hasAnswers({ answers }: ServiceCount): boolean {
-  return answers > 0;
-}
-
-/** Adds up the entries of each service. */
-export function pooled(tallies: readonly Tally[]): Tally {
-  return [...Map.groupBy(tallies.flat(), serviceKey).values()].map((own) => {
-    const errors: Record<string, number> = {};
-    for (const each of own)
-      for (const [error, count] of Object.entries(each.errors)) errors[error] = (errors[error] ?? 0) + count;
-    const all = shareOf(own);
-    return { ...(own[0] as ServiceCount), calls: all.calls, answers: all.calls - all.errors, errors };
-  });
+/** The kinds of errors. */
+export function errorsIn(tally: Tally): readonly string[] {
+  return [...new Set(tally.flatMap(({ errors }) => Object.keys(errors)))];
 }
 
 /** The share of one kind of error, or of all. */
@@ -75,31 +63,6 @@ export function shareOf(tally: Tally, error?: string): Share {
     errors += error === undefined ? each.calls - each.answers : (each.errors[error] ?? 0);
   }
   return { errors, calls };
-}
-
-/** A warm-up's share, unless no node had the error twice. One error on each node may belong to its start, and gives no rate. */
-export function steadyShareOf(warmUp: Tally, error: string): Share {
-  const byNode = [...Map.groupBy(warmUp, ({ node }) => node).values()];
-  const share = shareOf(warmUp, error);
-  return byNode.some((own) => shareOf(own, error).errors > 1) ? share : { ...share, errors: 0 };
-}
-
-export function wholeAndParts(tally: Tally, by: keyof Service): readonly Tally[] {
-  const parts = [...Map.groupBy(tally, (each) => each[by]).values()];
-  return parts.length > 1 ? [tally, ...parts] : parts;
-}
-
-/** The nodes that served these calls of one kind side by side, which a leader and its successor did not. */
-export function servingNodes(calls: readonly Pick<CountedCall, 'node' | 'error'>[]): readonly string[] {
-  const nodes = [...new Set(calls.map(({ node }) => node))];
-  let takeover = 0;
-  for (const node of nodes) {
-    const firstAnswer = calls.findIndex((each) => each.node === node && each.error === undefined);
-    if (firstAnswer > calls.findIndex((each) => each.node === node))
-      takeover = Math.max(takeover, firstAnswer);
-  }
-  const since = calls.slice(takeover);
-  return nodes.filter((node) => since.some((each) => each.node === node && each.error === undefined));
 }
 
 export interface Share {

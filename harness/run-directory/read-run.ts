@@ -143,7 +143,6 @@ const runSchema = v.object({
       failures: v.array(v.string()),
       afterCrash: v.exactOptional(v.array(v.string())),
       calls: v.exactOptional(v.object({ closing: listOf<ServiceCount>(), late: listOf<ServiceCount>() })),
-      hasExited: v.exactOptional(v.literal(true)),
       wrongResults: v.exactOptional(listOf<BrokenCheck>()),
       listed: v.exactOptional(listOf<ExcusedEvent>()),
       errorShares: v.record(v.string(), v.number()),

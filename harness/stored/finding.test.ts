@@ -43,6 +43,9 @@ it.each([
   ['--system=redis-multi', '--system=redis'],
   ['--system ./redis-multi', '--system ./redis-multi'],
   ['--without laps,witness-key', '--without laps,write-once-keys'],
+  ['--without error-sample,deletes', '--without deletes'],
+  ['--without error-sample --rate 5', '--rate 5'],
+  [`--background-errors '{"read true":{"calls":9,"errors":{"can'\\''t":2}}}' --rate 5`, '--rate 5'],
   ['--mutant half-is-enough', '--mutant minority-quorum'],
   ['--settings half-is-enough', '--settings half-is-enough'],
 ])("a finding's %s becomes %s", (before, after) => {

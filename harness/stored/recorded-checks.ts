@@ -3,11 +3,10 @@
 
 import { elementsOf, isObject, type Members, membersOf } from './members.ts';
 
-/** Undefined if every check can be repeated. A check that had nothing to report is null. */
+/** Undefined without results. A check that had nothing to report is null. */
 export function recordedChecksOf(run: Members, results: Members): Members | undefined {
   const { parts, excused } = membersOf(results['result']);
-  const names = unrepeatableChecks(run);
-  if (!isObject(parts) || names.length === 0) return undefined;
+  if (!isObject(parts)) return undefined;
   const verdict = membersOf(run['verdict']);
   const itemsOf = (...kinds: readonly unknown[]) =>
     elementsOf(verdict['checklist']).filter((item) => kinds.includes(membersOf(item)['kind']));
@@ -23,7 +22,10 @@ export function recordedChecksOf(run: Members, results: Members): Members | unde
     },
   };
   return Object.fromEntries(
-    names.map((name) => [name, isObject(parts[name]) ? { ...parts[name], ...details[name] } : null]),
+    unrepeatableChecks(run).map((name) => [
+      name,
+      isObject(parts[name]) ? { ...parts[name], ...details[name] } : null,
+    ]),
   );
 }
 
@@ -32,8 +34,9 @@ function unrepeatableChecks(run: Members): readonly string[] {
   return [
     // Control runs, and properties that are tried on every node, came with 0.5.0 and 0.4.0.
     ...(Number(minor) < 5 ? ['actions'] : []),
-    // Laps have been sampled as they are today since 0.9.0.
-    ...(Number(minor) < 9 ? ['liveness', 'nodes'] : []),
+    // Up to 0.10.0, other rules chose how many laps a run and its control run made.
+    'liveness',
+    'nodes',
     // Only a pinned test's thresholds counted exactly the calls without a mark.
     ...(membersOf(run['plan'])['isPinned'] === true ? [] : ['costs']),
   ];

@@ -70,9 +70,11 @@ function casCheckerOf({ checker, model, strictCas, system }: Members): Members {
   return { checker: { checker: kind, model: 'weak-cas-register' } };
 }
 
-/** The single key of `witness-key` was too little for what the checks of `write-once-keys` expect. */
+/** The single key of `witness-key` was too little for what the checks of `write-once-keys` expect. `error-sample` is part of `laps`. */
 function migrateAdditions(additions: unknown): unknown {
-  return Array.isArray(additions) ? additions.filter((name) => name !== 'witness-key') : additions;
+  return Array.isArray(additions)
+    ? additions.filter((name) => name !== 'witness-key' && name !== 'error-sample')
+    : additions;
 }
 
 /** Up to 0.10.0, an adapter could have misspelled fields, and the run then lacked their checks. */

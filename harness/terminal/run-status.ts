@@ -1,8 +1,7 @@
 // The state of a run in one line: its phase, the active faults, and as many operation counts as fit. Pure.
 
-import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import { healsFailover } from '../../checkers/faults/first-failover.ts';
-import { awaitRecoveryCall, doubtReason } from '../../checkers/faults/liveness.ts';
+import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import { addedField } from '../../checkers/history/added-calls.ts';
 import type { Op } from '../../checkers/history/operation.ts';
@@ -11,8 +10,6 @@ import type { PlanSummary } from '../facts/plan-summary.ts';
 import { type NemesisEvent, OperationCounts } from '../run-directory/operation-counts.ts';
 
 export const controlRunLabel = 'repeating the run without faults';
-/** Two closing laps have not shown whether an error has become more frequent. */
-export const samplingLabel = 'measuring an error rate';
 export const checkLabel = 'checking the history';
 
 const stageLabels: Readonly<Record<string, string>> = {
@@ -42,7 +39,6 @@ export class RunStatus {
   /** What the run waits for after its last operation. */
   awaited: string | undefined;
   #laps = 0;
-  #lapsInDoubt = 0;
   readonly #limitSeconds: number;
   readonly #failoverTimeoutSeconds: number;
   /** What the first failover adds to the time limit: the most that it may take, until it is over. */
@@ -73,7 +69,6 @@ export class RunStatus {
       this.#phaseStartSeconds = this.counts.seconds;
     }
     if (op.f === awaitRecoveryCall && op.type === 'invoke' && this.#phase === 'recovery') this.#laps++;
-    if (op.f === awaitRecoveryCall && parseFaultRecord(op.value)?.reason === doubtReason) this.#lapsInDoubt++;
     this.#followFailover(op);
     return event;
   }
@@ -109,7 +104,7 @@ export class RunStatus {
     if (this.stage !== 'operations') return stageLabels[this.stage] ?? this.stage;
     if (this.awaited !== undefined) return `waiting for ${this.awaited}`;
     if (this.#phase !== 'recovery' || this.#laps < 2) return phaseLabels[this.#phase];
-    return `${this.#lapsInDoubt < 2 ? phaseLabels.recovery : samplingLabel} (closing lap ${this.#laps})`;
+    return `${phaseLabels.recovery} (closing lap ${this.#laps})`;
   }
 
   /** The time limit does not cover what follows the main phase. */

@@ -12,7 +12,6 @@ import { isRead } from '../../checkers/history/reads.ts';
 import type { NodeName } from '../core/environment.ts';
 import { slowDiskFaults } from '../facts/disk-faults.ts';
 import type { JudgedPlan, RecordedExit } from '../facts/recorded-facts.ts';
-import type { Tally } from '../facts/tally.ts';
 
 const nanosPerMs = 1e6;
 const minBaselineEvents = 100;
@@ -31,8 +30,8 @@ export interface Lap {
   readonly isLate: boolean;
   /** How many laps, up to this one, began after the recovery timeout. Absent if none did. */
   readonly sampledLaps?: number;
-  /** The calls of `--background-errors`. */
-  readonly background?: Tally;
+  /** The errors of `--background-errors`. */
+  readonly knownErrors?: readonly string[];
   /** The recovery timeout, if the wait failed with this lap. */
   readonly timeoutMs?: number;
 }
@@ -131,13 +130,6 @@ export class Timeline {
     );
   }
 
-  /** The laps with which a wait ended although they were still far slower than the warm-up. */
-  get slowLaps(): readonly Lap[] {
-    return this.#laps.flatMap(({ index, outcome: { evidence } }) =>
-      evidence.slowdowns === undefined ? [] : this.lapAt(index, Object(evidence)),
-    );
-  }
-
   get #laps(): readonly FaultCall[] {
     return this.calls.filter(({ index }) => this.history.value(index) === lapValue);
   }
@@ -146,6 +138,11 @@ export class Timeline {
   lapStarts({ from, isLate }: Lap): readonly number[] {
     const since = isLate ? this.indexOf('recheck') : 0;
     return [...this.#laps.map(({ index }) => index).filter((index) => since < index && index < from), from];
+  }
+
+  /** Where the laps after the recovery timeout begin, up to this one. */
+  sampleStart(lap: Lap): number {
+    return this.lapStarts(lap).at(-(lap.sampledLaps ?? 1)) ?? lap.from;
   }
 
   /** When the recovery timeout began for this lap. For a stall, each successful write starts it again. */
@@ -159,6 +156,11 @@ export class Timeline {
     return this.calls.some(({ f }) =>
       this.#plan.faults.some(({ from }) => from.includes(callBegunBy(f) ?? f)),
     );
+  }
+
+  /** An exit disturbs a system as a fault does. */
+  get isDisturbed(): boolean {
+    return this.hasFaults || this.firstServerExitAt < Infinity;
   }
 
   /** The node that led after the last heal, if more than the traffic shows that. */

@@ -2,12 +2,9 @@
 
 import { type Random, Stream } from '../../core/random.ts';
 import { lapSize } from '../../facts/lap-size.ts';
-import { type CountedCall, type Tally, tallyOfLap } from '../../facts/tally.ts';
-import { answerOfControl, isNewError } from '../../verdict/checks/control-evidence.ts';
-import { type LapSeries, warmUpOf } from '../../verdict/laps/lap-series.ts';
-import { isOpen } from '../../verdict/laps/lost-services.ts';
-import { controlSampleOf } from '../../verdict/laps/read-laps.ts';
-import { controlLapsFor, doubtsOf, needsAnotherLap, weighLaps } from '../../verdict/laps/weigh-laps.ts';
+import { type CountedCall, servedTallyOf } from '../../facts/tally.ts';
+import { isSampleComplete, laterHalf, shortfallOf } from '../../verdict/laps/compare-laps.ts';
+import { compareRise } from '../../verdict/laps/control.ts';
 
 /** The chance that a call fails, by the node's number from 0. `isOverdue`: the recovery timeout has passed. */
 type ErrorRate = (node: number, isOverdue: boolean) => number;
@@ -21,8 +18,6 @@ export interface Store {
   readonly failsOnlyWrites?: boolean;
   /** By default, as many as in a lap. */
   readonly warmUpCalls?: number;
-  /** Its test lacks the addition `error-sample`. */
-  readonly lacksErrorSample?: boolean;
 }
 
 export const steady = (rate: number): Store => ({ before: () => rate, after: () => rate });
@@ -64,14 +59,7 @@ export function scoreOf(store: Store, runs: number, seed: number): Score {
 }
 
 function drawRun(store: Store, random: Random): DrawnRun {
-  const {
-    before,
-    after,
-    error = 'busy',
-    failsOnlyWrites = false,
-    warmUpCalls,
-    lacksErrorSample = false,
-  } = store;
+  const { before, after, error = 'busy', failsOnlyWrites = false, warmUpCalls } = store;
   const nodes = random.pick([1, 2, 3, 4, 5]);
   const kinds = ['write', 'read', 'cas'].slice(0, random.pick([1, 2, 3]));
   const earlyLaps = random.pick([1, 2, 8, 16]);
@@ -84,34 +72,29 @@ function drawRun(store: Store, random: Random): DrawnRun {
       return { client: i % size.clients, node: `n${i % nodes}`, call, error: fails ? error : undefined };
     });
 
-  const warmUp = warmUpOf(drawLap(before, false, warmUpCalls));
-  const laps: Tally[] = [];
-  for (;;) {
-    laps.push(tallyOfLap(drawLap(after, laps.length >= earlyLaps)));
-    const sampledLaps = Math.max(0, laps.length - earlyLaps);
-    const series: LapSeries = { ...warmUp, lead: [], laps, sampledLaps };
-    const weighing = weighLaps([doubtsOf(series)], {
-      sampledLaps,
-      samplesErrors: !lacksErrorSample,
-      isDisturbed: true,
-      keepsCrashing: false,
-    });
-    const sample = { laps: sampledLaps, ms: sampledLaps * size.lengthMs, callsPerLap: size.calls };
-    if (needsAnotherLap(weighing, sample, hasVirtualTime)) continue;
-    const calls = laps.length * size.calls;
-    if (weighing.silences.length > 0) return { verdict: 'invalid', calls, isPrompt: false };
-    if (weighing.rises.length === 0) return { verdict: 'valid', calls, isPrompt: laps.length <= 2 };
-
-    const length = controlLapsFor(sampledLaps);
-    const controlLaps = Array.from({ length: (lacksErrorSample ? earlyLaps : 0) + length }, () =>
-      tallyOfLap(drawLap(before, true)),
-    );
-    const closing = controlSampleOf({ ...series, laps: controlLaps, sampledLaps: length }, !lacksErrorSample);
-    const control = { failures: [], errorShares: {}, calls: { closing, late: [] } };
-    const answer = answerOfControl(weighing, control);
-    const isUnexplained = answer === 'open' && isNewError(weighing, control);
-    const isConvicted = answer === 'worse' || (isUnexplained && !isOpen(weighing));
-    const verdict = isConvicted ? 'invalid' : isUnexplained ? 'unknown' : 'valid';
-    return { verdict, calls: calls + (earlyLaps + length) * size.calls, isPrompt: false };
+  const baseline = {
+    warmUp: drawLap(before, false, warmUpCalls),
+    roles: [Array.from({ length: nodes }, (_, i) => `n${i}`)],
+    knownErrors: [],
+    isDisturbed: true,
+  };
+  const laps: (readonly CountedCall[])[] = [];
+  let sampledLaps = 0;
+  while (!isSampleComplete(sampledLaps * size.calls, sampledLaps * size.lengthMs, hasVirtualTime)) {
+    const isOverdue = laps.length >= earlyLaps;
+    laps.push(drawLap(after, isOverdue));
+    if (isOverdue) sampledLaps++;
+    const { silent, rises } = shortfallOf(laterHalf(laps).flat(), baseline);
+    if (silent.length + rises.length === 0)
+      return { verdict: 'valid', calls: laps.length * size.calls, isPrompt: laps.length <= 2 };
   }
+
+  const calls = laps.length * size.calls;
+  const { silent, rises } = shortfallOf(laps.slice(earlyLaps).flat(), baseline);
+  if (silent.length > 0) return { verdict: 'invalid', calls, isPrompt: false };
+  if (rises.length === 0) return { verdict: 'valid', calls, isPrompt: false };
+  const control = servedTallyOf(drawLap(before, true, sampledLaps * size.calls));
+  const answers = rises.map((rise) => compareRise(rise, control)?.answer);
+  const verdict = answers.includes(undefined) ? 'invalid' : answers.includes('unclear') ? 'unknown' : 'valid';
+  return { verdict, calls: 2 * calls, isPrompt: false };
 }

@@ -53,11 +53,6 @@ const broken = [
 ];
 // These have no goal.
 measure('conflicts from 25% to 95% on one node', withConflicts(risingOnOneNode(0.25, 0.95)), risingRuns);
-measure(
-  'conflicts from 25% to 95% without error-sample',
-  { ...withConflicts(rising(0.25, 0.95)), lacksErrorSample: true },
-  risingRuns,
-);
 measure('other errors from 3% to 15%', rising(0.03, 0.15), risingRuns);
 
 const correct = [...conflicting.flat(), ...failing];

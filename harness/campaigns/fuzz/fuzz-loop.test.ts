@@ -26,7 +26,7 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly first?: number;
   readonly opening?: readonly number[];
   /** These trials stop in doubt when they first run. */
-  readonly doubtful?: readonly number[];
+  readonly stalled?: readonly number[];
   readonly unopened?: readonly string[];
   readonly didNotStart?: boolean;
   readonly isNeverValid?: boolean;
@@ -42,7 +42,7 @@ async function campaign(
     timeUpAt,
     first,
     opening = [],
-    doubtful = [],
+    stalled = [],
     unopened = [],
     didNotStart = false,
     isNeverValid = false,
@@ -69,11 +69,11 @@ async function campaign(
       deferrals.push(deferral);
       if (seed === interruptAt) interruption.abort();
       for (let turn = 0; turn < (seed % 2 === 0 ? 1 : 5); turn++) await setImmediate();
-      const isDeferred = doubtful.includes(seed) && deferral !== 'settling';
+      const isDeferred = stalled.includes(seed) && deferral !== 'settling';
       const line = isDeferred ? validTrial(seed, { isUnknown: true }) : lineOf(seed);
       return {
         line,
-        deferredBy: isDeferred ? 'doubt' : undefined,
+        isDeferred,
         [Symbol.asyncDispose]: () => Promise.resolve(),
       };
     },
@@ -126,8 +126,8 @@ async function campaign(
   };
 }
 
-describe('a trial that stops in doubt', () => {
-  const options = { opening: [101, 102, 103], doubtful: [101, 2], lastSeed: 3, jobs: 1 };
+describe('a trial that stops in a stall', () => {
+  const options = { opening: [101, 102, 103], stalled: [101, 2], lastSeed: 3, jobs: 1 };
 
   it('runs again once the opening is over, and counts once', async () => {
     const { started, seeds, lines, ended } = await campaign(validTrial, options);
@@ -136,24 +136,24 @@ describe('a trial that stops in doubt', () => {
     expect(lines.at(-1)?.totalTrials).toBe(6);
   });
 
-  it('may stop for a stall too while other trials of the opening wait', async () => {
+  it('may do so only while other trials of the opening wait', async () => {
     const { deferrals } = await campaign(validTrial, { ...options, lastSeed: 1 });
-    expect(deferrals).toEqual(['on-doubt-or-stall', 'on-doubt-or-stall', 'on-doubt', 'settling', 'on-doubt']);
+    expect(deferrals).toEqual(['on-stall', 'on-stall', undefined, 'settling', undefined]);
   });
 
   it.each([1, 5])('runs again with %i jobs even if it was the last', async (jobs) => {
-    const { ended, lines } = await campaign(only([3], violation), { ...options, doubtful: [3], jobs });
+    const { ended, lines } = await campaign(only([3], violation), { ...options, stalled: [3], jobs });
     expect(ended).toBe('finished');
     expect(lines.at(-1)).toMatchObject({ seed: 3, finding: { kind: 'violation' }, totalTrials: 6 });
   });
 
   it('runs again even if the time is up', async () => {
-    const { seeds, ended } = await campaign(validTrial, { first: 0, doubtful: [0], timeLimitMs: -1 });
+    const { seeds, ended } = await campaign(validTrial, { first: 0, stalled: [0], timeLimitMs: -1 });
     expect([ended, seeds]).toEqual(['finished', [0]]);
   });
 
   it('stays unsettled if the time is up, and another has found a violation', async () => {
-    const late = { ...options, doubtful: [101, 102], timeLimitMs: -1, timeUpAt: 103 };
+    const late = { ...options, stalled: [101, 102], timeLimitMs: -1, timeUpAt: 103 };
     const { seeds, ended } = await campaign(only([101], violation), late);
     expect([ended, seeds]).toEqual(['finished', [103, 101]]);
     expect((await campaign(validTrial, late)).seeds).toEqual([103, 101, 102]);

@@ -5,7 +5,7 @@ import pMap from 'p-map';
 import type { Campaign } from './campaign.ts';
 import { FailedStarts } from './failed-starts.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
-import type { DeferralCause, ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
+import type { ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
 import { newViolationsOf, type TrialLine, violationsOf } from './trial-line.ts';
 import { TrialQueue } from './trial-queue.ts';
@@ -21,7 +21,7 @@ export interface LoopHooks {
   readonly finishesOpening?: () => boolean;
   /** Called at the end, if the time limit has left anything out. */
   readonly onTimeUp?: (left: LeftOut) => void;
-  readonly onDeferred?: (trial: PlannedTrial, cause: DeferralCause) => void;
+  readonly onDeferred?: (trial: PlannedTrial) => void;
   /** Marks the violations that the configuration accepts. */
   readonly withAcceptance: (line: TrialLine) => TrialLine;
   /** Called in order, for each trial that counts. */
@@ -68,10 +68,10 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
       const deferral = queue.deferralFor(scheduled);
       const deadline = ignoresTime(scheduled) ? undefined : hooks.deadline;
       const finished = await trial.run({ signal: stop, deadline, observer, deferral });
-      if (finished.deferredBy !== undefined && !stop.aborted) {
+      if (finished.isDeferred === true && !stop.aborted) {
         await finished[Symbol.asyncDispose]();
         queue.defer(scheduled);
-        hooks.onDeferred?.(trial, finished.deferredBy);
+        hooks.onDeferred?.(trial);
         return undefined;
       }
       const results = [finished, ...(finished.reruns ?? [])].map((result) => ({

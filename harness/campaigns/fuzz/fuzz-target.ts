@@ -62,12 +62,10 @@ export interface PlannedTrial {
 }
 
 /**
- * When a trial should stop, to run again after the opening. `on-doubt`: its laps would take long to settle a doubt. `on-doubt-or-stall`:
- * also if its nodes spin while it waits for them. `settling`: this is that second run, which counts as overdue from its start.
+ * `on-stall`: the trial should stop if its nodes spin while it waits for them, and run again after the opening. `settling`: this is that
+ * second run, which counts as overdue from its start.
  */
-export type Deferral = 'on-doubt' | 'on-doubt-or-stall' | 'settling';
-
-export type DeferralCause = 'doubt' | 'stall';
+export type Deferral = 'on-stall' | 'settling';
 
 export interface TrialControl {
   /** Stops the trial at once. */
@@ -108,6 +106,6 @@ export interface TrialResult {
 export interface FinishedTrial extends TrialResult, AsyncDisposable {
   /** Later runs of the same test that ended differently. Each counts as a trial of its own. */
   readonly reruns?: readonly TrialResult[];
-  /** Why it has stopped early, without a new violation. It does not count, and must run again. */
-  readonly deferredBy?: DeferralCause | undefined;
+  /** It was stopped in a stall, without a new violation. It does not count, and must run again. */
+  readonly isDeferred?: boolean;
 }

@@ -20,7 +20,7 @@ import { CampaignRecorder } from './campaign-recorder.ts';
 import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
-import type { DeferralCause, FuzzTarget, ObserveTrial } from './fuzz-target.ts';
+import type { FuzzTarget, ObserveTrial } from './fuzz-target.ts';
 import { missedOpening, noRandomTrials } from './missed-opening.ts';
 import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
@@ -46,11 +46,6 @@ export interface CampaignRun {
   readonly required?: readonly string[];
   readonly onTrial?: (line: TrialLine) => void;
 }
-
-const deferralTexts: Readonly<Record<DeferralCause, string>> = {
-  doubt: 'needs more time to show whether errors are more frequent after its faults',
-  stall: 'has stalled, and needs more time to show whether the store recovers',
-};
 
 /** Throws UsageError. */
 export async function prepareCampaign(
@@ -146,7 +141,10 @@ export async function runCampaign(
         if (!hasRandomTrial && finished.length > 0) recorder.omissions.push(noRandomTrials);
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
-      onDeferred: (trial, cause) => say(`${trialName(trial)} ${deferralTexts[cause]}, so it will run again`),
+      onDeferred: (trial) =>
+        say(
+          `${trialName(trial)} has stalled, and needs more time to show whether the store recovers, so it will run again`,
+        ),
       withAcceptance: (line) => withAcceptance(line, prepared),
       onInterrupted: (trial) => recorder.keepInterrupted(trial),
       async record(trial, ran, isFromCorpus) {

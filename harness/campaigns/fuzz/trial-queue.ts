@@ -85,9 +85,9 @@ export class TrialQueue {
   }
 
   /** A stall must be simulated in full sooner or later, so deferring it pays only while the opening waits. */
-  deferralFor(scheduled: Scheduled): Deferral {
+  deferralFor(scheduled: Scheduled): Deferral | undefined {
     if (this.#unsettled.has(scheduled.trial)) return 'settling';
-    return this.#head.slice(0, -1).includes(scheduled) ? 'on-doubt-or-stall' : 'on-doubt';
+    return this.#head.slice(0, -1).includes(scheduled) ? 'on-stall' : undefined;
   }
 
   defer(scheduled: Scheduled): void {

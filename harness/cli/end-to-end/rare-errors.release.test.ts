@@ -15,23 +15,20 @@ async function campaign(habit: string) {
   const adapter = `import { storeThat } from './store.mjs';\nexport default storeThat('${habit}');`;
   await writeFile(join(place.path, 'adapter.mjs'), adapter);
   const flags = '--system ./adapter.mjs --nodes 1 --nemesis pause --for 1ms --jobs 1 --without rerun --json';
-  const { exitCode, stdout, stderr } = await place.start('fuzz', ...flags.split(' '));
+  const { exitCode, stdout } = await place.start('fuzz', ...flags.split(' '));
   const lines = stdout.split('\n').map((line) => JSON.parse(line) as TrialLine);
-  return { exitCode, stderr, first: lines.filter(({ seed }) => seed === 0) };
+  return { exitCode, first: lines.filter(({ seed }) => seed === 0) };
 }
 
-describe.skipIf(!canSimulate())('a trial in doubt runs again', { timeout: 400_000 }, () => {
-  it('and passes before its recovery timeout if the store has the error without faults too', async () => {
-    const { exitCode, stderr, first } = await campaign('older');
-    expect(stderr).toContain('so it will run again');
+describe.skipIf(!canSimulate())('a trial with a rare error', { timeout: 400_000 }, () => {
+  it('passes if the store has the error without faults too', async () => {
+    const { exitCode, first } = await campaign('older');
     expect(first).toMatchObject([{ isUnknown: false, opening: ['first fault'] }]);
-    expect(first[0]?.simulatedMs).toBeLessThan(30_000);
     expect(exitCode).toBe(exitCodes.valid);
   });
 
-  it('and is a violation if a fault has caused the error', async () => {
-    const { exitCode, stderr, first } = await campaign('paused');
-    expect(stderr).toContain('so it will run again');
+  it('is a violation if a fault has caused the error', async () => {
+    const { exitCode, first } = await campaign('paused');
     expect(first[0]?.finding?.summary).toMatch(/n1 did not come back.*busy/);
     expect(exitCode).toBe(exitCodes.violation);
   });

@@ -86,9 +86,9 @@ describe.skipIf(!canSimulate())('a simulated trial', { timeout: 400_000 }, () =>
   it('of the opening is deferred if it burns CPU time without getting anywhere', async () => {
     await using place = await project(holdingAt('"final"'));
     await using executor = new SimulatedTrials({ maxCpuMs: 300_000, timeLimitMs: Infinity });
-    const control = { signal: new AbortController().signal, deferral: 'on-doubt-or-stall' } as const;
+    const control = { signal: new AbortController().signal, deferral: 'on-stall' } as const;
     await using trial = await runStoreTrial(shortTrial(place), executor, 'corpus', control);
-    expect([trial.deferredBy, trial.line.isUnknown]).toEqual(['stall', true]);
+    expect([trial.isDeferred, trial.line.isUnknown]).toEqual([true, true]);
   });
 
   it('is saved and named after SIGTERM', async () => {

@@ -1,30 +1,23 @@
-// Waits for one closing lap, and asks for another until the laps settle their comparison with the warm-up. It records what only the
+// Waits for one closing lap, and asks for another until the system has recovered or the sample is complete. It records what only the
 // running test knows, and leaves the verdict to recovery.ts.
 
-import { awaitRecoveryCall, doubtReason } from '../../../checkers/faults/liveness.ts';
+import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import { logTail } from '../../core/crash-logs/process-log.ts';
-import { defined } from '../../core/defined.ts';
 import type { Node } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { nanosPerMs, type Timer } from '../../core/time/clock.ts';
-import { crashedReason, type LapSize } from '../../facts/lap-size.ts';
-import type { Tally } from '../../facts/tally.ts';
+import { type LapSize } from '../../facts/lap-size.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
 import type { FaultOutcome } from '../../nemesis/nemesis.ts';
 import { failed, skipped } from '../../nemesis/outcomes.ts';
-import { shortfallOf, stalledWrite } from '../../verdict/laps/compare-laps.ts';
-import { isOpen } from '../../verdict/laps/lost-services.ts';
-import { needsAnotherLap } from '../../verdict/laps/weigh-laps.ts';
+import { isSampleComplete } from '../../verdict/laps/compare-laps.ts';
+import { awaitsCalls, hasRecovered, pendingAtEnd, stalledWrite } from '../../verdict/laps/pending.ts';
 import { type RestartableCluster, readOnlyRestarter } from './restart-read-only.ts';
 
 const pollMs = 50;
 /** A lap of slow calls ends this much later than planned, with fewer calls. */
 const maxOverrunMs = 2_000;
-/** Longer than clients keep an idle connection, so that the next lap may reach other workers. */
-const maxPauseMs = 5_000;
-/** In a longer pause, the sessions of a system that still serves could expire. */
-const maxIdleMs = 15_000;
 const quotedLines = 3;
 const maxLineLength = 300;
 
@@ -32,17 +25,16 @@ interface Cluster extends RestartableCluster {
   readonly nodes: readonly Pick<Node, 'name' | 'logFiles'>[];
   readonly timer: Timer;
   readonly opTimeoutMs: number;
-  /** At least this many laps follow the timeout, unless a node is down or has exited. */
+  /** At least this many laps follow the timeout, unless the system is down or a node has exited. */
   readonly extraLaps: number;
-  readonly background?: Tally | undefined;
+  readonly knownErrors: readonly string[];
   /** Whether a crash has already decided the run. An accepted one has not. */
   readonly hasCrashed: () => boolean;
 }
 
 /** `observe` must receive every event of the history. */
 export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & { observe(op: Op): void } {
-  const { clock, timer, opTimeoutMs } = cluster;
-  const background: object = defined({ background: cluster.background });
+  const { clock, timer, opTimeoutMs, knownErrors } = cluster;
   const restartIfReadOnly = readOnlyRestarter(cluster);
   const open = new Map<Process, number>();
   /** The calls of the current lap, and the index at which it began. */
@@ -91,44 +83,39 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
   }
 
   function outcomeOfLap(startedAt: number): FaultOutcome {
-    const { plan, timeline } = cluster.judgedSoFar();
+    const run = cluster.judgedSoFar();
+    const { plan, timeline } = run;
     const { gone, keepsCrashing } = cluster.facts();
     const facts = {
       gone,
       keepsCrashing: keepsCrashing && timeline.hasExitAfterHeal,
       to: timeline.history.length,
     };
-    const lap = timeline.lapAt(from, { ...facts, ...background });
-    const isStall = stalledWrite(lap, plan, timeline) !== undefined;
-    if (cluster.hasCrashed()) return skipped(crashedReason, isStall ? { crashed: true } : {});
+    const lap = timeline.lapAt(from, { ...facts, knownErrors });
+    const isStall = stalledWrite(lap, run) !== undefined;
+    if (cluster.hasCrashed())
+      return skipped('a node crashed', { afterCrash: true, ...(isStall && { crashed: true }) });
     const timeoutMs = cluster.timeoutMs();
     const since = timeline.recoveringSince(lap, isStall);
     const ms = Math.round((clock.now() - since) / nanosPerMs);
     // However long a lap takes, the system has the whole timeout before one counts against it.
     const isOverdue = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
     if (isOverdue || sampledLaps > 0) sampledLaps++;
-    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, ...background }) };
-    const pauseMs = Math.min(ms / 4, timeoutMs - ms);
+    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, knownErrors }) };
+    // Growing pauses save calls, and let idle connections close, so that the next lap may reach other workers.
+    const notYet = again('not yet', Math.min(ms / 4, timeoutMs - ms));
     isDown = isStall && isOverdue;
-    if (isStall) return isOverdue ? notRecovered(cluster, evidence) : again('not yet', pauseMs);
+    if (isStall) return isDown ? notRecovered(cluster, evidence) : notYet;
 
-    const { weighing, lost, isIncomplete, slowdowns } = shortfallOf({ ...lap, sampledLaps }, plan, timeline);
-    if (weighing.wasClean && isIncomplete && !isOverdue) return again('some calls were left out', 0);
-    const notYet = again(
-      weighing.isInDoubt ? doubtReason : 'not yet',
-      weighing.silences.length > 0 ? pauseMs : Math.min(pauseMs, maxIdleMs),
-    );
-    const sample = { laps: sampledLaps, ms: ms - timeoutMs, callsPerLap: size.calls };
-    if (needsAnotherLap(weighing, sample, traitsOf(plan.environment).hasVirtualTime))
-      return weighing.wasClean ? again('confirming', Math.min(ms / 4, maxPauseMs)) : notYet;
+    if (sampledLaps < cluster.extraLaps && timeline.firstServerExitAt === Infinity) return notYet;
+    const recovered = { status: 'applied', evidence: { ...evidence, ms } } as const;
+    if (hasRecovered(lap, run))
+      return !isOverdue && awaitsCalls(lap, run) ? again('some calls were left out', 0) : recovered;
+    const { hasVirtualTime } = traitsOf(plan.environment);
+    if (!isSampleComplete(sampledLaps * size.calls, ms - timeoutMs, hasVirtualTime)) return notYet;
+    const { lost } = pendingAtEnd({ ...lap, sampledLaps }, run);
     isDown = lost.some(({ partial, refusal }) => (partial ?? refusal) === undefined);
-    const isUndisturbed = !isDown && timeline.firstServerExitAt === Infinity;
-    if (isUndisturbed && sampledLaps < cluster.extraLaps) return notYet;
-    if (lost.some((each) => !isOpen(each))) return notRecovered(cluster, evidence);
-    // A slow lap takes long itself, so its pauses grow faster.
-    if (slowdowns.length > 0 && !isOverdue)
-      return again('far slower than the warm-up', Math.min(ms, timeoutMs - ms));
-    return { status: 'applied', evidence: { ...evidence, ms, ...(slowdowns.length > 0 && { slowdowns }) } };
+    return lost.some(({ rise }) => rise?.isClear !== false) ? notRecovered(cluster, evidence) : recovered;
   }
 }
 

@@ -9,7 +9,6 @@ import { lapSize } from '../../facts/lap-size.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
 import { killIfAlive } from '../../nemesis/process/start-process.ts';
 import { readsToRepeat } from '../../verdict/checks/judge-unreadable.ts';
-import { parseBackground } from '../../verdict/laps/background-errors.ts';
 import { isStalled } from '../../verdict/laps/is-stalled.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ScheduleOptions } from '../phases/schedule-options.ts';
@@ -47,7 +46,7 @@ export function prepareRecovery(
     opTimeoutMs: plan.summary.opTimeoutMs,
     timeoutMs: () => timeoutMs + extraMs(),
     extraLaps: plan.extraLaps ?? 0,
-    background: plan.backgroundErrors === undefined ? undefined : parseBackground(plan.backgroundErrors),
+    knownErrors: plan.backgroundErrors ?? [],
     judgedSoFar: () => state.judgedSoFar(),
     facts: () => ({
       gone: nodes.map(({ name }) => name).filter(isGone),

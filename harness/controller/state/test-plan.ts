@@ -86,7 +86,7 @@ export interface TestPlan {
   /** The number of closing laps after the recovery timeout, even if the system has recovered. */
   readonly extraLaps?: number;
   /** As JSON, the calls and errors of runs without faults. */
-  readonly backgroundErrors?: string;
+  readonly backgroundErrors?: readonly string[];
   /** The first violation ends the run. */
   readonly failFast?: boolean;
   /** With `failFast`: checks operations during the run. Absent if the workload's checker needs the whole history. */

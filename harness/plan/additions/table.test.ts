@@ -45,14 +45,7 @@ it.each<[Partial<TestConfig>, boolean]>([
 
 describe('the whole test', () => {
   const test = { workload: 'register', nemesis: ['partition'], timeLimitMs: 10_000 };
-  const ofEveryStore = [
-    'laps',
-    'failover',
-    'write-once-keys',
-    'recovery-wait',
-    'error-sample',
-    'replica-wait',
-  ];
+  const ofEveryStore = ['laps', 'failover', 'write-once-keys', 'recovery-wait', 'replica-wait'];
   const deletes = ['deletes', 'mixed-deletes'];
 
   it.each<[Partial<TestConfig>, string[]]>([
@@ -89,7 +82,7 @@ describe('--without', () => {
   it('is reported only for the rows that the test would have had', () => {
     const { summary } = planWith({}, { nodes: 2, without: ['laps', 'failover'] });
     expect(describeAdditions(summary).filter((line) => /laps|failover/.test(line))).toEqual([
-      'Turned off by --without: laps, error-sample',
+      'Turned off by --without: laps',
     ]);
   });
 

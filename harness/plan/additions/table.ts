@@ -101,11 +101,6 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
     limitedBy: '--recovery-timeout',
     needs: () => true,
   },
-  'error-sample': {
-    about: 'further laps, to measure an error that is new or has clearly become more frequent',
-    needs: (test) =>
-      test.faults.length > 0 && additions.laps.needs(test) && !isTurnedOff('laps', test.config),
-  },
   'replica-wait': {
     about: 'further final reads while replicas that may lag lack acknowledged writes',
     limitedBy: '--final-timeout',

@@ -5,7 +5,6 @@ import { parseEngineHost } from '../../../docker/engine/engine-host.ts';
 import { UsageError } from '../../core/errors.ts';
 import { findVersionError } from '../../core/required-version.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { parseBackground } from '../../verdict/laps/background-errors.ts';
 import { durationMs } from '../flags/duration.ts';
 import type { Flag } from '../flags/flag.ts';
 import { integerInRange, separated } from '../flags/flag-values.ts';
@@ -113,16 +112,6 @@ export const sentences: ValueType<readonly string[], 'text'> = {
     throw new UsageError(`--${flag}: expected a JSON array of strings, such as ["a","b"]`);
   },
   format: (entries) => (entries.length === 0 ? '' : JSON.stringify(entries)),
-};
-
-export const backgroundErrors: ValueType<string, 'text'> = {
-  ...keyword('JSON'),
-  validate(text, flag) {
-    if (parseBackground(text) !== undefined) return;
-    throw new UsageError(
-      `--${flag}: expected the JSON that a campaign saved in a trial's run.json, with the number of calls and errors for each kind of call`,
-    );
-  },
 };
 
 export const faultList: ValueType<readonly string[], 'text'> = {

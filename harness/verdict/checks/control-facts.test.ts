@@ -20,5 +20,5 @@ it.each([
     return event === '!' ? [] : [{ ...call, type: 'ok' }];
   });
   const exits = timed.flatMap(({ event, time }) => (event === '!' ? { at: time } : []));
-  expect(beginsAtExit(`all calls fail: ${errors['q']}`, calls, exits)).toBe(expected);
+  expect(beginsAtExit('the quota is used up', calls, exits)).toBe(expected);
 });

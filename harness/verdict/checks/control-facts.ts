@@ -3,17 +3,18 @@
 import { doubtsOf, waitsOf } from '../../../checkers/actions/doubts.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { adds } from '../../facts/additions.ts';
 import type { Control } from '../../facts/recorded-facts.ts';
-import { type Tally, tallyOfWarmUp } from '../../facts/tally.ts';
+import { servedTallyOf, sinceFirstAnswers } from '../../facts/tally.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { errorKind, isRefusal } from '../laps/call-errors.ts';
-import { shortfallOf } from '../laps/compare-laps.ts';
 import { callsBetween, type Ended } from '../laps/ended-calls.ts';
 import { lostSignature } from '../laps/lost-services.ts';
-import { controlSampleOf, countedCallsOf } from '../laps/read-laps.ts';
+import { comparedCalls } from '../laps/pending.ts';
+import { countedCallsOf, type ReadCall } from '../laps/read-laps.ts';
+import { mediansOf } from '../laps/slowdowns.ts';
 import { crashesOf } from './crashes.ts';
 import { failuresAtEnd } from './end-failures.ts';
+import type { Failure } from './failure.ts';
 
 export function controlOf(run: JudgedRun): Control {
   const { plan, exits, timeline } = run;
@@ -24,59 +25,58 @@ export function controlOf(run: JudgedRun): Control {
   // An action may be refused in several ways, such as one for each item that has sold out, and any of them may come last.
   const refusals = calls
     .filter((op) => isRefusal(op) && lost.some(({ f, refusal }) => f === op.f && refusal !== undefined))
-    .map((op) => lostSignature({ f: op.f, refusal: errorKind(op) }));
-  const failures = [
-    ...(spec ? doubtsOf(history, spec) : []),
-    ...all.filter(({ rises }) => rises === undefined),
+    .map((op) => ({ signature: lostSignature({ f: op.f, refusal: errorKind(op) }), error: errorKind(op) }));
+  const failures: readonly Pick<Failure, 'signature' | 'error'>[] = [
+    ...(spec ? doubtsOf(history, spec) : []).filter(({ kind }) => kind !== 'deadline'),
+    ...all.filter(({ kind, rise }) => (kind === 'errors' || kind === 'outage') && rise === undefined),
+    ...refusals,
   ];
-  const signatures = failures.flatMap(({ kind, signature }) =>
-    ['stale', 'hang', 'deadline'].includes(kind) ? [] : signature,
-  );
-  const shown = [...new Set([...signatures, ...refusals])].filter(
-    (each) => !beginsAtExit(each, calls, exits),
-  );
-  const common = { ...undisturbedCalls(run, calls), ...(spec && { waits: waitsOf(history, spec) }) };
-  if (crashesOf(run).some(({ at }) => at !== undefined))
-    return { failures: [], afterCrash: shown, errorShares: {}, ...common };
+  const errorsBySignature = new Map(failures.map(({ signature, error }) => [signature, error]));
+  const shown = [...errorsBySignature]
+    .filter(([, error]) => error === undefined || !beginsAtExit(error, calls, exits))
+    .map(([signature]) => signature);
+  const closing = undisturbedSample(run, calls, false);
+  const late = undisturbedSample(run, calls, true);
+  const common = {
+    calls: { closing: servedTallyOf(closing), late: servedTallyOf(late) },
+    ...(spec && { waits: waitsOf(history, spec) }),
+  };
+  if (crashesOf(run).some(({ at }) => at !== undefined)) {
+    const slow = all.filter(({ kind }) => kind === 'slow').map(({ signature }) => signature);
+    return { failures: [], afterCrash: [...shown, ...slow], errorShares: {}, ...common };
+  }
 
   const stale = all.flatMap(({ signature, kind, share }) => (kind === 'stale' ? [[signature, share]] : []));
-  const slow = all.flatMap(({ slowdown }) => (slowdown ? [[slowdown.f, slowdown.ms] as const] : []));
+  // Of several medians for one function, the slowest comes last, and stays.
+  const medians = [closing, late]
+    .flatMap((each) => [...mediansOf(each).values()])
+    .sort((a, b) => a.ms - b.ms);
   return {
     failures: shown,
     errorShares: Object.fromEntries(stale),
-    ...(slow.length > 0 && { slowMs: Object.fromEntries(slow) }),
+    slowMs: Object.fromEntries(medians.map(({ f, ms }) => [f, ms])),
     ...common,
   };
 }
 
-/** Bursts cause more conflicts than other calls, so laps are compared with laps where there are any. */
-function undisturbedCalls(
-  { plan, timeline }: JudgedRun,
-  calls: readonly Ended[],
-): Pick<Control, 'calls' | 'hasExited'> {
+/** The laps after the recovery timeout, or all calls before an exit that came sooner. */
+function undisturbedSample(run: JudgedRun, calls: readonly Ended[], isLate: boolean): readonly ReadCall[] {
+  const { plan, timeline } = run;
   const exitAt = timeline.firstServerExitAt;
-  const tallyFor = (isLate: boolean): Tally => {
-    const lap = timeline.lastLaps.find((each) => each.isLate === isLate);
-    if (lap !== undefined && timeline.history.time(lap.to) < exitAt)
-      return shortfallOf(lap, plan, timeline).series.flatMap((each) =>
-        controlSampleOf(each, adds(plan, 'error-sample')),
-      );
-    // The later calls only help to tell the kinds of errors apart.
-    return tallyOfWarmUp(countedCallsOf(calls, plan, timeline).filter(({ op }) => op.time < exitAt));
-  };
-  return {
-    calls: { closing: tallyFor(false), late: tallyFor(true) },
-    ...(exitAt < Infinity && { hasExited: true }),
-  };
+  const lap = timeline.lastLaps.find((each) => each.isLate === isLate);
+  if (lap !== undefined && timeline.history.time(lap.to) < exitAt)
+    return comparedCalls(timeline.sampleStart(lap), lap, run).recent;
+  // The later calls only help to tell the kinds of errors apart.
+  return sinceFirstAnswers(countedCallsOf(calls, plan, timeline).filter(({ op }) => op.time < exitAt));
 }
 
-/** Whether a node exited between the first call with the signature's error and the success before it. An exit may be noticed a second late. */
+/** Whether a node exited between the first call with this kind of error and the success before it. An exit may be noticed a second late. */
 export function beginsAtExit(
-  signature: string,
+  error: string,
   calls: readonly Op[],
   exits: readonly { at?: number }[],
 ): boolean {
-  const first = calls.find((op) => op.error !== undefined && signature.endsWith(errorKind(op)));
+  const first = calls.find((op) => op.error !== undefined && errorKind(op) === error);
   if (first === undefined) return false;
   const { time: to, node, f } = first;
   const last = calls.findLast((op) => op.type === 'ok' && op.node === node && op.f === f && op.time < to);

@@ -6,11 +6,13 @@ import { plural } from '../../../checkers/plural.ts';
 import type { ActivityScope } from '../../../checkers/raft/activity.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { refusingNodes } from '../../facts/refusals.ts';
-import type { EndFailure, JudgedRun } from '../excuses/excuse.ts';
+import type { JudgedRun } from '../excuses/excuse.ts';
 import { errorKind, isAnswer, isReply } from '../laps/call-errors.ts';
-import { shortfallOf, stalledWrite } from '../laps/compare-laps.ts';
+import { controlSample } from '../laps/control.ts';
 import { callsBetween, writesAmong } from '../laps/ended-calls.ts';
+import { suspectErrors } from '../laps/errors.ts';
 import { type Loss, lostSignature } from '../laps/lost-services.ts';
+import { pendingAtEnd, stalledWrite } from '../laps/pending.ts';
 import type { Slowdown } from '../laps/slowdowns.ts';
 import type { Lap } from '../timeline.ts';
 import { type Failure, hang } from './failure.ts';
@@ -22,11 +24,10 @@ const minStallMs = 5_000;
 /** What was wrong when the time was up, before any excuse. */
 export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: readonly LostService[] } {
   const { plan, timeline } = run;
-  const laps = timeline.lastLaps.map((lap) => ({ lap, stall: stalledWrite(lap, plan, timeline) }));
-  const lost = laps.flatMap((each) => (each.stall ? [] : shortfallOf(each.lap, plan, timeline).lost));
-  const slow = timeline.slowLaps.flatMap((lap) =>
-    shortfallOf(lap, plan, timeline).lastingSlowdowns.map(slowFailure),
-  );
+  const laps = timeline.lastLaps.map((lap) => ({ lap, stall: stalledWrite(lap, run) }));
+  const pending = laps.flatMap((each) => (each.stall ? [] : pendingAtEnd(each.lap, run)));
+  const lost = pending.flatMap((each) => each.lost).filter((each) => !wasChance(each, run));
+  const slow = pending.flatMap(({ slowdowns }) => slowdowns.map(slowFailure));
   const { lap, stall: lastWrite } = laps.find(({ stall }) => stall !== undefined) ?? {};
   const stall = stallFailure(lap && stallEvidence(lap, run), lastWrite?.error, run);
   const later = callsBetween(timeline.history, plan, laps.at(-1)?.lap.to ?? Infinity, Infinity).filter(
@@ -40,9 +41,17 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
   return { all: [...stall, ...nodes, ...lagFailures(run), ...slow], lost };
 }
 
+/** Whether the warm-up only happened to miss an error that the control run has about as often. */
+function wasChance(loss: Loss, { control }: JudgedRun): boolean {
+  const { rise } = loss;
+  return (
+    rise?.isClear === false && !suspectErrors(rise.sample, controlSample(loss, control)).includes(rise.error)
+  );
+}
+
 /** The period in which the healed cluster accepted no write; undefined if it recovered. */
 export function finalStall({ plan, timeline }: JudgedRun): ActivityScope | undefined {
-  const lap = timeline.lastLaps.find((each) => stalledWrite(each, plan, timeline) !== undefined);
+  const lap = timeline.lastLaps.find((each) => stalledWrite(each, { plan, timeline }) !== undefined);
   return (
     lap && { nodes: plan.nodes, from: timeline.recoveringSince(lap, true), to: timeline.history.time(lap.to) }
   );
@@ -93,28 +102,28 @@ function stallFailure(evidence: StallEvidence | undefined, error: Op['error'], r
 }
 
 /** Only a system that still replies may be at a limit, such as a quota. */
-function outageFailure(error: Op['error']): EndFailure {
+function outageFailure(error: Op['error']): Pick<Failure, 'kind' | 'signature' | 'error'> {
   if (error === undefined || !isReply({ error })) return hang;
-  return { kind: 'outage', signature: `all calls fail: ${errorKind({ error })}` };
+  const kind = errorKind({ error });
+  return { kind: 'outage', signature: `all calls fail: ${kind}`, error: kind };
 }
 
 export function nodeFailure(lost: Loss): Failure {
-  const { node, f, error, partial, isLate, refusal, rises } = lost;
+  const { node, f, error, partial, isLate, refusal, rise } = lost;
   const calls = partial === undefined ? 'these calls' : `${partial.failures} of ${partial.calls} such calls`;
   const how = error === undefined ? 'time out' : `fail: ${error}`;
   const detail = `its clients got answers to "${f}" before the faults, but ${isLate ? 'after the quiet time' : 'in the closing lap'} ${calls} ${how}`;
   if ((partial ?? isLate ?? refusal) === undefined)
     return { ...outageFailure(error === undefined ? undefined : { code: error }), node, detail };
   const isPrompt = partial !== undefined && partial.hasTimedOut === undefined;
-  const share = partial && partial.failures / partial.calls;
   return {
     kind: 'errors',
     signature: lostSignature(lost),
-    share,
+    error: refusal,
     node,
     detail,
     isPrompt,
     isLate,
-    ...(rises && { rises }),
+    ...(rise && { rise }),
   };
 }

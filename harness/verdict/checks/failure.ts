@@ -9,6 +9,8 @@ export interface Failure
     Pick<Outage, 'isPrompt' | 'isFollower' | 'unseen' | 'untried' | 'isCutShort'> {
   readonly node?: string;
   readonly detail: string;
+  /** The kind of error that all its calls get, if the signature names one. */
+  readonly error?: string | undefined;
   readonly evidence?: StallEvidence;
   /** The node served nothing in the last lap, but did after it. */
   readonly hasServedLater?: boolean;

@@ -33,8 +33,15 @@ it.each([
 
 const partial = { failures: 9, calls: 20, kind: 'boom' };
 const clean = { control: { failures: [], errorShares: {} } };
-const withShare = (share: number) => ({
-  control: { failures: [], errorShares: { '"write" fails: boom': share } },
+const tally = (errors: number, calls = 500) => [
+  { node: 'n1', call: 'write', calls, answers: calls - errors, errors: errors === 0 ? {} : { boom: errors } },
+];
+const rising = (errors: number) => ({
+  partial,
+  rise: { error: 'boom', sample: tally(errors), isClear: false },
+});
+const withErrors = (errors: number, calls?: number) => ({
+  control: { ...clean.control, calls: { closing: tally(errors, calls), late: [] } },
 });
 const stops = { control: { failures: ['"write" is no longer served'], errorShares: {} } };
 const refuses = { control: { failures: ['"write" is always refused: boom'], errorShares: {} } };
@@ -57,8 +64,10 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
     {},
     'violated',
   ],
-  ['gets the error about as often without faults', { partial }, withShare(0.2), {}, 'met', 'without-faults'],
-  ['gets the error only rarely without faults', { partial }, withShare(0.01), {}, 'violated'],
+  ['gets the error about as often without faults', rising(200), withErrors(100), {}, 'met', 'without-faults'],
+  ['gets the error only rarely without faults', rising(200), withErrors(5), {}, 'violated'],
+  ['gets a new error too rarely for a proof', rising(5), withErrors(0), {}, 'met', 'without-faults'],
+  ['has a control run with few calls', rising(50), withErrors(0, 20), {}, 'not-shown', 'unclear-control'],
   ['has no control run', { partial }, {}, {}, 'not-shown', 'no-control'],
   ['belongs to a running cluster', { partial }, {}, { isAttached: true }, 'not-shown', 'no-control'],
   ['fails in part in real time', { partial }, clean, local, 'violated'],
@@ -167,8 +176,6 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   ['on a running cluster', {}, { ...local, isAttached: true }, 'not-shown', 'no-control'],
   ['without faults too', withSlowControl(2_000), {}, 'met', 'without-faults'],
   ['and far slower than without faults', withSlowControl(200), {}, 'violated'],
-  ['within its limit', {}, { costLimits: { medianMs: 5_000 } }, 'met', 'latency-limit'],
-  ['beyond its limit', clean, { costLimits: { medianMs: 2_000 } }, 'violated'],
 ])('a node that stays slow %s', (_, facts, more, status, excuse) => {
   const history = History.of(nemesis('kill', 'applied'));
   const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];

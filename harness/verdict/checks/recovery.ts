@@ -6,13 +6,11 @@ import { liveness, recoveryGoal } from '../../../checkers/faults/liveness.ts';
 import { noEvidence } from '../../../checkers/item-evidence.ts';
 import { clientNodes } from '../../core/roles.ts';
 import type { NodeReturn } from '../../facts/recorded-facts.ts';
-import { withoutFaults } from '../excuses/end-excuses.ts';
 import { type JudgedRun, withUsed } from '../excuses/excuse.ts';
 import { excuseEndFailure, excuseOutage, type Ruling } from '../excuses/excuses.ts';
 import { withPowerDamage } from '../excuses/power-damage.ts';
 import { restartsOf } from '../excuses/restarts.ts';
 import { excusedEvent, itemOfFailure, type Judgement } from '../judgement.ts';
-import { isOpen } from '../laps/lost-services.ts';
 import { failuresAtEnd } from './end-failures.ts';
 import { type Failure, hang } from './failure.ts';
 
@@ -81,8 +79,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     const { kind, signature, detail } = failure;
     const state: NodeReturn['state'] = seen.state === 'crashed' ? 'crashed' : 'down';
     const ruling = ruleOn(failure, seen.state === 'back' ? { ...seen, state, detail } : seen);
-    const isUnproven = isOpen(failure) && ruling !== undefined;
-    if (isUnproven && ruling.id === withoutFaults.id) return [];
+    const isUnproven = failure.rise?.isClear === false && ruling !== undefined;
     const why = state === 'down' ? withPowerDamage(detail, run.timeline.history, node) : detail;
     const claim = claimAbout(node, failure);
     const sentence = `${isUnproven ? `${node} may fail more calls than before` : claim}: ${why}`;

@@ -46,11 +46,11 @@ export interface OpenCall {
 }
 
 /** Something that is wrong at the end of a run, and that its load or its length may explain. */
-export interface EndFailure extends Pick<Loss, 'rises'> {
+export interface EndFailure extends Pick<Loss, 'rise'> {
   /** `errors`: some calls fail, or a property no longer completes. In an `outage`, unlike a `hang`, all calls get replies. */
   readonly kind: 'errors' | 'stale' | 'slow' | 'outage' | 'hang' | 'deadline';
   readonly signature: string;
-  /** The share of the calls that get the error, or of the writes that a node lacks. */
+  /** The share of the writes that a node lacks. */
   readonly share?: number | undefined;
   /** It is in the laps after the quiet time. */
   readonly isLate?: boolean | undefined;

@@ -3,13 +3,19 @@ import type { LostService } from '../../../checkers/faults/liveness.ts';
 import { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
-import { pooled } from '../../facts/tally.ts';
+import { servedTallyOf } from '../../facts/tally.ts';
 import { judgedRun } from '../check-run.ts';
-import { answerOfControl } from '../checks/control-evidence.ts';
 import { errorKind } from './call-errors.ts';
-import { shortfallOf, stalledWrite } from './compare-laps.ts';
+import { compareRise } from './control.ts';
 import { isStalled } from './is-stalled.ts';
-import { controlSampleOf } from './read-laps.ts';
+import {
+  awaitsCalls,
+  comparedCalls,
+  hasRecovered,
+  pendingAtEnd,
+  pendingSince,
+  stalledWrite,
+} from './pending.ts';
 
 const error = (message: string) => ({ type: 'info', error: { code: 'store-error', message } }) as const;
 const completions: Record<string, (index: number) => Pick<Op, 'type' | 'error' | 'node'>> = {
@@ -92,7 +98,7 @@ function runOf(opening: string, closing: string, sampledLaps: number, facts: obj
     sampledLaps,
     ...facts,
   });
-  return [last, plan, timeline] as const;
+  return [last, { plan, timeline }] as const;
 }
 
 const named = (lost: readonly LostService[]): string =>
@@ -107,10 +113,11 @@ function shortfall(opening: string, closing: string, facts = {}, more: More = {}
   const run = runOf(opening, closing, 10, facts, { ...more, exits: more.exits ?? [{ ...exit, at: 97 }] });
   if (stalledWrite(...run)) return 'stall';
   const undisturbed = more.exits ? '+ +' : opening;
-  const laps = shortfallOf(...runOf(opening, undisturbed, 10, {}, {})).series.flatMap((each) => each.laps);
-  const control = { failures: [], errorShares: {}, calls: { closing: pooled(laps), late: [] } };
+  const [lastOfControl, controlRun] = runOf(opening, undisturbed, 10, {}, {});
+  const from = controlRun.timeline.sampleStart(lastOfControl);
+  const control = servedTallyOf(comparedCalls(from, lastOfControl, controlRun).recent);
   return named(
-    shortfallOf(...run).lost.filter((each) => (answerOfControl(each, control) ?? 'worse') === 'worse'),
+    pendingAtEnd(...run).lost.filter(({ rise }) => !rise || compareRise(rise, control) === undefined),
   );
 }
 
@@ -138,12 +145,15 @@ it.each([
   ['a new leader takes over', '+ -', '- +', ''],
   ['a standby takes over', '+ ?', '? +', ''],
   ['a new leader fails in part', '+ -', '- +!', 'b: HTTP 500'],
+  ['a new leader fails in part with the error that it gave as a standby', '+ -', '- ++-', 'b: HTTP 503'],
   ['the leader changed during the warm-up', '++++++|- ------|+', '- +', ''],
 ])('%s', (_, opening, closing, expected) => {
   expect(shortfall(opening, closing)).toBe(expected);
 });
 
 const exit: RecordedExit = { node: 'a', code: 1, signal: null, lastWords: '', stage: 'operations', at: 20 };
+
+const disturbed: More = { exits: [{ ...exit, at: 97 }] };
 
 it.each<[string, string, string, More, string]>([
   ['errors after an exit are not usual', '++++++|+! +', '+! +', { exits: [exit] }, 'a: HTTP 500'],
@@ -192,7 +202,9 @@ it('judges a call that a lap leaves out by its last outcome, and waits for one t
     const both = { ...plan, lapCalls: ['buy', 'list'] };
     const { timeline } = judgedRun(both, history, { exits: [] }, false);
     const facts = { to: history.length, gone: [], keepsCrashing: false };
-    return shortfallOf(timeline.lapAt(before.length, facts), both, timeline);
+    const last = timeline.lapAt(before.length, facts);
+    const run = { plan: both, timeline };
+    return { ...pendingSince(last.from, last, run), isIncomplete: awaitsCalls(last, run) };
   };
   expect(judge()).toMatchObject({ lost: [], isIncomplete: true });
   expect(judge(...calls('list', '+'))).toMatchObject({ lost: [], isIncomplete: false });
@@ -204,7 +216,7 @@ it('judges a call that a lap leaves out by its last outcome, and waits for one t
 /** Each call is a node, the only step of its transaction, how it ends, and how many milliseconds it takes. */
 type Txn = readonly [node: 'a' | 'b', step: 'r' | 'w', sign?: string, ms?: number];
 
-function shortfallOfTransactions(opening: readonly Txn[], closing: readonly Txn[]) {
+function shortfallOfTransactions(opening: readonly Txn[], closing: readonly Txn[], medianMs = 0) {
   let time = 0;
   let turn = 0;
   const eventsOf = ([node, step, sign = '+', ms = 1]: Txn) => {
@@ -219,10 +231,10 @@ function shortfallOfTransactions(opening: readonly Txn[], closing: readonly Txn[
     [...nemesis('phase', 'main'), ...nemesis('await-leader')].map((op) => ({ ...op, time }));
   const before = [...rounds(opening), ...marks()];
   const history = History.of([...before, ...rounds(closing)]);
-  const ofTxn = { ...plan, progressCalls: ['txn'], lapCalls: ['txn'] };
+  const ofTxn = { ...plan, progressCalls: ['txn'], lapCalls: ['txn'], costLimits: { medianMs } };
   const { timeline } = judgedRun(ofTxn, history, { exits: [] }, false);
   const facts = { to: history.length, gone: [], keepsCrashing: false };
-  return shortfallOf(timeline.lapAt(before.length, facts), ofTxn, timeline);
+  return pendingAtEnd(timeline.lapAt(before.length, facts), { plan: ofTxn, timeline });
 }
 
 it('asks a standby only for the transactions that read', () => {
@@ -249,6 +261,7 @@ it.each([
   ];
   const { slowdowns } = shortfallOfTransactions(writes(usualMs), writes(ms));
   expect(slowdowns).toMatchObject(isSlow ? [{ f: 'txn', usualMs, ms }] : []);
+  expect(shortfallOfTransactions(writes(usualMs), writes(ms), 600).slowdowns).toEqual([]);
 });
 
 it.each([
@@ -274,36 +287,20 @@ it.each([
   ['far more conflicts', '+++++x +++++x', '+xxx +xxx', false],
   ['nothing but conflicts on one node', '+++x +++x', '+++x x', false],
 ])('whether a test ends after one lap with %s', (_, opening, closing, hasPassed) => {
-  const [last, , timeline] = runOf(opening, closing, 1, { sampledLaps: 0 }, { exits: [{ ...exit, at: 97 }] });
-  expect(shortfallOf(last, plan, timeline).weighing.hasPassed).toBe(hasPassed);
-  const sampling = { ...plan, additions: ['error-sample'] as const };
-  expect(shortfallOf(last, sampling, timeline).weighing.hasPassed).toBe(hasPassed);
+  expect(hasRecovered(...runOf(opening, closing, 1, {}, disturbed))).toBe(hasPassed);
 });
 
-it('accepts a small rise of a usual error', () => {
-  const [last, , timeline] = runOf(
-    '+++x|+ +++x|+',
-    '+++++++x +++++++x',
-    10,
-    {},
-    { exits: [{ ...exit, at: 97 }] },
-  );
-  expect(shortfallOf(last, { ...plan, additions: ['error-sample'] }, timeline).lost).toEqual([]);
+it('an error is not new if a campaign has seen it without faults, but it may still rise', () => {
+  const passes = (closing: string) =>
+    hasRecovered(...runOf('+ +', closing, 1, { knownErrors: [errorKind(error('HTTP 500'))] }, disturbed));
+  expect([passes('+++!|+ +'), passes('+++! +++!')]).toEqual([true, false]);
 });
 
-it('ends the sample of a test without error-sample after six laps', () => {
-  const isSettled = (laps: number, additions: readonly 'error-sample'[]) => {
-    const [last, , timeline] = runOf('+ +', '++++++! +', laps, {}, { exits: [{ ...exit, at: 97 }] });
-    return shortfallOf(last, { ...plan, additions }, timeline).weighing.isSettled;
-  };
-  expect([isSettled(5, []), isSettled(6, []), isSettled(6, ['error-sample'])]).toEqual([false, true, false]);
+it('a run without faults waits only for an error that has clearly risen', () => {
+  const passes = (closing: string) => hasRecovered(...runOf('+ +', closing, 1, {}, {}));
+  expect([passes('+++!|+ +'), passes('+!!! +!!!')]).toEqual([true, false]);
 });
 
-it("adds a control run's earlier laps only to a short sample without errors", () => {
-  const callsIn = (closing: string, samplesErrors: boolean) =>
-    shortfallOf(...runOf('+ +', closing, 4, { sampledLaps: 1 }, {}))
-      .series.flatMap((each) => controlSampleOf(each, samplesErrors))
-      .reduce((sum, { calls }) => sum + calls, 0);
-  expect(callsIn('+ +', false)).toBe(4 * callsIn('+ +', true));
-  expect(callsIn('++++++! +', false)).toBe(callsIn('++++++! +', true));
+it('accepts a small rise of an error', () => {
+  expect(shortfall('+++x|+ +++x|+', '+++++++x +++++++x')).toBe('');
 });

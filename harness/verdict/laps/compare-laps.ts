@@ -1,96 +1,87 @@
-// Compares a run's closing laps with its warm-up. Some write must succeed, no service may fall silent, and no error may become far more
-// frequent.
+// Compares the calls of closing laps with those of the warm-up, and says how many laps that takes. Pure.
 
-import { actions } from '../../../checkers/actions/steps.ts';
-import { adds } from '../../facts/additions.ts';
-import type { JudgedPlan } from '../../facts/recorded-facts.ts';
-import { hasAnswers } from '../../facts/tally.ts';
-import type { Lap, Timeline } from '../timeline.ts';
-import { isAnswer } from './call-errors.ts';
-import { type Ended, serviceOf, writesAmong } from './ended-calls.ts';
-import { type LapSeries, withUsualCalls } from './lap-series.ts';
-import { isDeclined, type Loss, lossesOf } from './lost-services.ts';
-import { baselineOf, countedCallsOf, healedCalls, sampleOf, seriesUpTo } from './read-laps.ts';
-import { type Slowdown, slowdownsOf } from './slowdowns.ts';
-import { doubtsOf, type Weighing, weighLaps } from './weigh-laps.ts';
+import {
+  type CountedCall,
+  errorsIn,
+  type Service,
+  servedTallyOf,
+  serviceKey,
+  sinceFirstAnswers,
+  type Tally,
+  tallyOf,
+} from '../../facts/tally.ts';
+import { provenErrors, suspectErrors } from './errors.ts';
+import { silentServices } from './silences.ts';
 
-/** A kind of call that has not come in this many times its usual interval is one that the workload no longer makes. */
-const maxIntervals = 8;
+/** The calls after the recovery timeout. Only they can convict, since a recovery may cause errors until then. */
+export const sampleCalls = 500;
+/** In real time, a low rate makes the sample smaller instead of longer. */
+const maxRealSampleMs = 60_000;
+
+export interface Baseline {
+  readonly warmUp: readonly CountedCall[];
+  /** The nodes that serve clients, by role. */
+  readonly roles: readonly (readonly string[])[];
+  /** The errors of `--background-errors`. */
+  readonly knownErrors: readonly string[];
+  /** A fault or an exit came before the laps. Otherwise a control run would only be the same run again. */
+  readonly isDisturbed: boolean;
+}
+
+/** An error that is new, or probably more frequent than in the warm-up. */
+export interface Rise {
+  readonly error: string;
+  /** The calls among which it was found, of all services that answer. */
+  readonly sample: Tally;
+  /** Even the warm-up's few calls show it clearly. That changes only how it is reported. */
+  readonly isClear: boolean;
+}
 
 export interface Shortfall {
-  readonly series: readonly LapSeries[];
-  readonly weighing: Weighing;
-  /** What stands against single nodes if this lap is the last. */
-  readonly lost: readonly Loss[];
-  /** A node has not yet got a kind of call that it served before. */
-  readonly isIncomplete: boolean;
-  readonly slowdowns: readonly Slowdown[];
-  /** Those that all laps together have too. A single lap may be slow by chance. */
-  readonly lastingSlowdowns: readonly Slowdown[];
+  readonly silent: readonly Service[];
+  readonly rises: readonly Rise[];
 }
 
-/** The last write, if none in the lap succeeded. A lap without a write is judged by the last one before it. */
-export function stalledWrite(lap: Lap, plan: JudgedPlan, timeline: Timeline): Ended | undefined {
-  if (lap.isLate || timeline.lastWriteAt(lap.from) === -Infinity) return undefined;
-  const writes = writesAmong(healedCalls(lap, plan, timeline), plan);
-  const last = writes.at(-1);
-  const hasSuccess = writes.some((op) => op.type === 'ok' && (op === last || op.index >= lap.from));
-  return last === undefined || hasSuccess || isDeclined(last, plan) ? undefined : last;
-}
-
-/** Pools the lap with those before it. */
-export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Shortfall {
-  const before = baselineOf(timeline, plan);
-  const healed = healedCalls(lap, plan, timeline);
-  const calls = countedCallsOf([...before, ...healed], plan, timeline);
-  // A sample from before the quiet time gets its own verdict, so later laps need only do as well as it did.
-  const earlier = lap.isLate ? timeline.lastLaps.find(({ isLate }) => !isLate) : undefined;
-  const samples = earlier === undefined ? [] : shortfallOf(earlier, plan, timeline).series.map(sampleOf);
-  const series = seriesUpTo(lap, calls, plan, timeline).map((each, role) =>
-    withUsualCalls(each, (samples[role] ?? []).filter(hasAnswers)),
-  );
-  const samplesErrors = adds(plan, 'error-sample');
-  const doubts = series.map((each) => doubtsOf(each, lap.background));
-  const weighing = weighLaps(doubts, {
-    sampledLaps: lap.sampledLaps ?? 0,
-    samplesErrors,
-    isDisturbed: timeline.hasFaults || timeline.firstServerExitAt < Infinity,
-    keepsCrashing: lap.keepsCrashing,
+export function shortfallOf(calls: readonly CountedCall[], baseline: Baseline): Shortfall {
+  const silent = baseline.roles.flatMap((nodes) => {
+    const isOfRole = ({ node }: Service): boolean => nodes.includes(node);
+    return silentServices(calls.filter(isOfRole), baseline.warmUp.filter(isOfRole));
   });
-  const isCompared = ({ node, f }: Ended): boolean =>
-    !lap.gone.includes(node) && plan.lapCalls?.includes(f) === true;
-  // A property may read all the data, which grows.
-  const properties = plan.checker?.checker === actions ? plan.reads : [];
-  const timed = healed.filter((op) => isCompared(op) && !properties?.includes(op.f));
-  const slowdownsFrom = (from: number): readonly Slowdown[] =>
-    slowdownsOf(
-      before,
-      timed.filter(({ index }) => index >= from),
-    );
-  const slowdowns = slowdownsFrom(lap.from);
-  const inAllLaps = slowdowns.length === 0 ? [] : slowdownsFrom(timeline.lapStarts(lap)[0] ?? lap.from);
-  const sampleStart = timeline.lapStarts(lap).at(-(lap.sampledLaps ?? 0)) ?? 0;
-  return {
-    series,
-    weighing,
-    lost: lossesOf(weighing, calls, { ...lap, from: sampleStart }, plan),
-    isIncomplete: awaitsCalls(before, healed, isCompared),
-    slowdowns,
-    lastingSlowdowns: slowdowns.filter(({ f }) => inAllLaps.some((each) => each.f === f)),
-  };
+  return { silent, rises: risesOf(calls, baseline) };
 }
 
-/** Whether a node may yet get a kind of call that it served before, and has not got since the heal. */
-function awaitsCalls(
-  before: readonly Ended[],
-  healed: readonly Ended[],
-  isCompared: (op: Ended) => boolean,
-): boolean {
-  const made = new Set(healed.map(serviceOf));
-  const served = before.filter((op) => isCompared(op) && isAnswer(op));
-  for (const [service, own] of Map.groupBy(served, serviceOf)) {
-    const usualInterval = before.length / own.length;
-    if (!made.has(service) && healed.length < maxIntervals * usualInterval) return true;
-  }
-  return false;
+function risesOf(calls: readonly CountedCall[], baseline: Baseline): readonly Rise[] {
+  const before = warmUpTally(baseline.warmUp, servedTallyOf(calls));
+  const steady = servedTallyOf(sinceFirstAnswers(baseline.warmUp));
+  const known = [...baseline.knownErrors, ...errorsIn(before), ...errorsIn(steady)];
+  // A new error that ended with the first answer was part of the recovery. Leaving out a known one would understate its rate.
+  const lasting = new Set(sinceFirstAnswers(calls));
+  const counted = calls.filter((each) => lasting.has(each) || known.includes(each.error ?? ''));
+  const sample = servedTallyOf(counted);
+  const clear = provenErrors(sample, before);
+  // Where nearly all calls fail, many services answer none by chance, so their calls count too.
+  const suspects = baseline.isDisturbed ? suspectErrors(tallyOf(counted), before, known) : [];
+  return errorsIn(sample)
+    .filter((error) => clear.includes(error) || suspects.includes(error))
+    .map((error) => ({ error, sample, isClear: clear.includes(error) }));
+}
+
+/** Bursts cause more conflicts than other calls do, so this takes only the warm-up's lap, if it has one. */
+function warmUpTally(warmUp: readonly CountedCall[], servedNow: Tally): Tally {
+  const lap = warmUp.filter(({ isInLap }) => isInLap);
+  const served = new Set(servedTallyOf(warmUp).map(serviceKey));
+  const serving = new Set(servedNow.map(serviceKey));
+  // A service that answers only now was a standby if another has stopped. Otherwise, its few calls had failed by chance.
+  const compared = served.isSubsetOf(serving) ? serving : served;
+  return tallyOf(lap.length > 0 ? lap : warmUp).filter((each) => compared.has(serviceKey(each)));
+}
+
+/** The laps by which a system passes. One lap may miss a broken worker by luck, so each bad lap takes another good one. */
+export function laterHalf<Lap>(laps: readonly Lap[]): readonly Lap[] {
+  return laps.slice(Math.floor(laps.length / 2));
+}
+
+/** `calls` and `ms` count from the recovery timeout. */
+export function isSampleComplete(calls: number, ms: number, hasVirtualTime: boolean): boolean {
+  return calls >= sampleCalls || (!hasVirtualTime && calls > 0 && ms >= maxRealSampleMs);
 }

@@ -2,8 +2,8 @@
 
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { isAnswer } from './call-errors.ts';
-import { shortfallOf } from './compare-laps.ts';
 import { callsBetween } from './ended-calls.ts';
+import { pendingSince } from './pending.ts';
 
 type Run = Pick<JudgedRun, 'plan' | 'timeline'>;
 
@@ -33,5 +33,7 @@ function lacksNode({ plan, timeline }: Run): boolean {
   const back = answering(healIndex, history.length);
   if ([...answering(0, baselineEnd)].some((node) => !back.has(node))) return true;
   const sinceHeal = timeline.lapAt(healIndex, { to: history.length, gone: [], keepsCrashing: false });
-  return shortfallOf(sinceHeal, plan, timeline).lost.some(({ partial }) => partial === undefined);
+  return pendingSince(healIndex, sinceHeal, { plan, timeline }).lost.some(
+    ({ partial }) => partial === undefined,
+  );
 }

@@ -3,49 +3,49 @@
 import type { LostService } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
-import { type Service, serviceKey } from '../../facts/tally.ts';
+import { type Service, serviceKey, shareOf, type Tally } from '../../facts/tally.ts';
 import type { Lap } from '../timeline.ts';
 import { errorKind, errorOf, isRefusal, isTimeout } from './call-errors.ts';
+import type { Rise, Shortfall } from './compare-laps.ts';
+import { hasRisen } from './compare-shares.ts';
 import type { Ended } from './ended-calls.ts';
-import { isSameService } from './lap-series.ts';
 import type { ReadCall } from './read-laps.ts';
-import { blamedFor } from './rises.ts';
-import type { Weighing } from './weigh-laps.ts';
 
-/** `rises` are those in which a service that fails in part has its part. */
-export type Loss = LostService & { readonly rises?: Weighing['rises'] };
-
-/** Whether the warm-up had too few calls to show that anything is wrong. */
-export function isOpen({ rises }: Pick<Loss, 'rises'>): boolean {
-  return rises?.every(({ isProven }) => !isProven) === true;
-}
+/** A service that fails in part has a `rise`. */
+export type Loss = LostService & { readonly rise?: Rise };
 
 export function lossesOf(
-  { silences, rises }: Weighing,
+  { silent, rises }: Shortfall,
   calls: readonly ReadCall[],
-  sample: Lap,
+  lap: Lap,
   plan: JudgedPlan,
 ): readonly Loss[] {
   const errorsOf = (service: Service): readonly ReadCall[] =>
-    calls.filter((each) => each.error !== undefined && isSameService(each, service));
-  const losses: Loss[] = silences.map((service) => {
+    calls.filter((each) => each.error !== undefined && serviceKey(each) === serviceKey(service));
+  const losses: Loss[] = silent.map((service) => {
     const { op, node } = errorsOf(service).at(-1) as ReadCall;
-    return silentService({ ...op, node }, sample, plan);
+    return silentService({ ...op, node }, lap, plan);
   });
-  for (const [kind, ofError] of Map.groupBy(rises, ({ error }) => error)) {
-    const blamed = new Map(ofError.flatMap(blamedFor).map((service) => [serviceKey(service), service]));
-    for (const service of blamed.values()) {
-      const errors = errorsOf(service).filter(({ op }) => op.index >= sample.from);
+  for (const rise of rises) {
+    const kind = rise.error;
+    for (const service of blamedFor(rise)) {
+      const errors = errorsOf(service);
       const { op, node } = errors.findLast(({ error }) => error === kind) as ReadCall;
       const timedOut = errors.some((each) => isTimeout(each.op)) && { hasTimedOut: true as const };
       losses.push({
-        ...lostService({ ...op, node }, sample),
+        ...lostService({ ...op, node }, lap),
         partial: { failures: service.errors[kind] ?? 0, calls: service.calls, kind, ...timedOut },
-        rises: ofError.filter((rise) => blamedFor(rise).includes(service)),
+        rise,
       });
     }
   }
   return losses;
+}
+
+/** A healthy node may get the same error as a broken one, but far less often. */
+function blamedFor({ error, sample }: Rise): Tally {
+  const affected = sample.filter(({ errors }) => error in errors);
+  return affected.filter((each) => !hasRisen(shareOf(affected, error), shareOf([each], error)));
 }
 
 function silentService(last: Ended, lap: Lap, plan: JudgedPlan): LostService {

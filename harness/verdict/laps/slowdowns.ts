@@ -1,51 +1,53 @@
-// Finds the kinds of calls that a closing lap answers far more slowly than the warm-up did.
+// Finds the kinds of calls that closing laps answer far more slowly than the warm-up did.
 
 import { quantiles } from '../../../checkers/quantiles.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import type { Control } from '../../facts/recorded-facts.ts';
 import { isAnswer } from './call-errors.ts';
 import { type Ended, kindOfCall } from './ended-calls.ts';
+import type { ReadCall } from './read-laps.ts';
 
 /** A new leader or a cold cache may cost this much. */
 const allowed = { factor: 5, extraMs: 100 };
 
-/** The medians are those of the slowest node, which need not be the same one. */
-export type Slowdown = {
-  /** The slowest node in the lap. */
+/** The median latency of a kind of call on its slowest node. */
+export interface Median {
   readonly node: string;
   readonly f: string;
-  readonly usualMs: number;
   readonly ms: number;
-};
-
-export function slowdownsOf(before: readonly Ended[], lap: readonly Ended[]): readonly Slowdown[] {
-  const usual = Map.groupBy(before.filter(isAnswer), kindOfCall);
-  const slowdowns: Slowdown[] = [];
-  for (const [kind, calls] of Map.groupBy(lap.filter(isAnswer), kindOfCall)) {
-    const [usualMs, slowest] = [slowestNode(usual.get(kind) ?? [])?.ms, slowestNode(calls)];
-    if (usualMs === undefined || slowest === undefined || !isFarSlower(slowest.ms, usualMs)) continue;
-    const { f } = calls[0] as Ended;
-    slowdowns.push({ node: slowest.node, f, usualMs: Math.round(usualMs), ms: Math.round(slowest.ms) });
-  }
-  return slowdowns;
 }
 
-/** By its median latency. */
-function slowestNode(calls: readonly Ended[]): Pick<Slowdown, 'node' | 'ms'> | undefined {
+/** `usualMs` is the warm-up's median, whose slowest node need not be the same. */
+export type Slowdown = Median & { readonly usualMs: number };
+
+/** `limitMs` is the median that the user accepts. */
+export function slowdownsOf(
+  warmUp: readonly ReadCall[],
+  recent: readonly ReadCall[],
+  limitMs: number = 0,
+): readonly Slowdown[] {
+  const before = mediansOf(warmUp);
+  return [...mediansOf(recent)].flatMap(([kind, median]) => {
+    const usualMs = before.get(kind)?.ms;
+    const isSlow = usualMs !== undefined && isFarSlower(median.ms, usualMs) && median.ms > limitMs;
+    return isSlow ? { ...median, usualMs } : [];
+  });
+}
+
+/** By kind of call. */
+export function mediansOf(calls: readonly ReadCall[]): ReadonlyMap<string, Median> {
+  const byKind = Map.groupBy(calls.map(({ op }) => op).filter(isAnswer), kindOfCall);
+  return new Map(byKind.entries().map(([kind, own]) => [kind, slowestNode(own)]));
+}
+
+function slowestNode(calls: readonly Ended[]): Median {
   const medians = [...Map.groupBy(calls, ({ node }) => node)].map(([node, own]) => {
     const times = own.map(({ nanos }) => nanos / nanosPerMs);
     const [ms = 0] = quantiles(times, [0.5]);
-    return { node, ms };
+    return { node, f: (own[0] as Ended).f, ms: Math.round(ms) };
   });
-  return medians.toSorted((a, b) => b.ms - a.ms)[0];
+  return medians.reduce((slowest, each) => (each.ms > slowest.ms ? each : slowest));
 }
 
-/** A system may slow down as its data grows, which is no failure to recover. */
-export function isSlowWithoutFaults({ f, ms }: Slowdown, control: Control | undefined): boolean {
-  const controlMs = control?.slowMs?.[f];
-  return controlMs !== undefined && !isFarSlower(ms, controlMs);
-}
-
-function isFarSlower(ms: number, usualMs: number): boolean {
+export function isFarSlower(ms: number, usualMs: number): boolean {
   return ms > allowed.factor * usualMs + allowed.extraMs;
 }

@@ -5,7 +5,7 @@ import { judgedRun } from '../check-run.ts';
 import { uncomparedLaps } from './uncompared-laps.ts';
 
 const applied = (keepsCrashing: boolean) => ({ status: 'applied', evidence: { keepsCrashing } });
-const crashed = { status: 'skipped', reason: 'a node crashed', evidence: {} };
+const crashed = { status: 'skipped', evidence: { afterCrash: true } };
 
 function eventsOf(outcome: Json, errors: readonly (string | undefined)[]) {
   const lap = { process: 'nemesis', f: 'await-recovery' } as const;

@@ -2,7 +2,6 @@
 
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { crashedReason } from '../../facts/lap-size.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
 import { recurringExits } from '../excuses/listed-excuses.ts';
 import { excusedEvent } from '../judgement.ts';
@@ -14,16 +13,16 @@ const maxQuotedErrors = 5;
 
 export function uncomparedLaps({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
   const lap = timeline.calls.findLast(
-    ({ outcome }) => outcome.evidence.keepsCrashing === true || outcome.reason === crashedReason,
+    ({ outcome }) => outcome.evidence.keepsCrashing === true || outcome.evidence.afterCrash === true,
   );
   if (lap === undefined) return [];
   const calls = callsBetween(timeline.history, plan, lap.index, lap.completion);
   const failed = calls.filter((op) => !isAnswer(op));
-  const hasCrashed = lap.outcome.reason === crashedReason;
+  const hasCrashed = lap.outcome.evidence.afterCrash === true;
   // Such a crash is the run's violation, and a node that cannot be reached adds nothing to it.
   const isNews = hasCrashed ? failed.some(isReply) : failed.length > 0;
   if (!isNews) return [];
-  const cause = hasCrashed ? crashedReason : 'a node kept exiting';
+  const cause = hasCrashed ? 'a node crashed' : 'a node kept exiting';
   const reason = `${cause}; ${failed.length} of ${plural(calls.length, 'call')} in the closing lap failed with: ${quoteErrors(failed)}`;
   return excusedEvent(signature, `${signature} was not checked`, { ...recurringExits, reason });
 }

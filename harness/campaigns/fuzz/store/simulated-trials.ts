@@ -85,8 +85,7 @@ export class SimulatedTrials implements TrialExecutor {
         usageMessage = usageMessageIn(line) ?? usageMessage;
       },
     };
-    const firstCheckMs =
-      control.deferral === 'on-doubt-or-stall' ? firstStallCheckMs(this.#finishedCpuMs) : Infinity;
+    const firstCheckMs = control.deferral === 'on-stall' ? firstStallCheckMs(this.#finishedCpuMs) : Infinity;
     const circumstances = { simulation, scratch, control, maxCpuMs, firstCheckMs };
     const run = await withinLimits(circumstances, (limited) => this.#warm.simulate(scratch, limited));
     const { recorded, stopped, usedMs } = run;
@@ -95,7 +94,7 @@ export class SimulatedTrials implements TrialExecutor {
     // The opening's trials are shorter than those that the limit is for.
     const isTypical = !isOpeningSeed(seed) || this.#finishedCpuMs.length === 0;
     if (stopped === undefined && isTypical) this.#finishedCpuMs.push(usedMs);
-    if (folder === undefined && stopped !== undefined) throw new TrialStopped(stopped.reason);
+    if (folder === undefined && stopped !== undefined) throw new TrialStopped(stopped);
     if (folder === undefined)
       throw new EnvironmentError(lastLine || `the simulation exited with code ${exitCode}`);
     return this.#executionOf({ ...run, recorded: { ...recorded, folder } }, circumstances);
@@ -177,8 +176,6 @@ async function withinLimits<Recorded>(
   simulate: (simulation: StoreSimulation) => Promise<Recorded>,
 ): Promise<Limited<Recorded>> {
   using stop = new TrialStop(control);
-  // A trial in real time is never deferred, because another run would not repeat its doubt.
-  if (control.deferral !== undefined && control.deferral !== 'settling') stop.whenInDoubt();
   using limit = new CpuLimit(Math.min(firstCheckMs, maxCpuMs), async (limitMs) => {
     if (limitMs < maxCpuMs) {
       await stop.ifStuck(simulation.plan.seed === firstSeed);
@@ -199,6 +196,6 @@ async function withinLimits<Recorded>(
     const usedMs = limit.usedMs();
     return { recorded, stopped: stop.stopped, usedMs, leftMs: Math.max(maxCpuMs, limit.limitMs) - usedMs };
   } catch (error) {
-    throw error instanceof EnvironmentError && stop.stopped ? new TrialStopped(stop.stopped.reason) : error;
+    throw error instanceof EnvironmentError && stop.stopped ? new TrialStopped(stop.stopped) : error;
   }
 }

@@ -98,7 +98,7 @@ export async function storeTarget(
             using observer = observe(trials.planned(test));
             const onActivity = (activity: Activity): void =>
               observer.onActivity(() => `measuring, ${activity() ?? 'running'}`);
-            const deferral = hasOpening(plan) ? 'on-doubt-or-stall' : undefined;
+            const deferral = hasOpening(plan) ? 'on-stall' : undefined;
             return await trials.run(test, { signal, observer: { ...observer, onActivity }, deferral });
           },
           signal,
@@ -174,7 +174,7 @@ async function openingOf(
     (isOpened && trial?.isUnreadable === true) ||
     (isWanted &&
       trial !== undefined &&
-      (trial.deferredBy !== undefined || missingVerdict(trial.line) === undefined));
+      (trial.isDeferred === true || missingVerdict(trial.line) === undefined));
   if (!counts) await trial?.[Symbol.asyncDispose]();
   const later = (of?: Shard) => (isOpened ? laterTests(search, of) : []);
   const opened = [test, ...later()].flatMap((each) => trials.planned(each).faults ?? []);
@@ -194,7 +194,7 @@ function alreadyRun(planned: PlannedTrial, trial: StoreTrial): PlannedTrial {
 
 /** A deferred trial has yet to show that. */
 function hasStalled(trial: StoreTrial | undefined): boolean {
-  if (trial === undefined || trial.deferredBy !== undefined) return false;
+  if (trial === undefined || trial.isDeferred === true) return false;
   return countsAgainstStore(withViolationsAccepted(trial.line.checklist ?? []));
 }
 

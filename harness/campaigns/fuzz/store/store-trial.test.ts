@@ -9,7 +9,7 @@ async function lineAfter(failure: Error) {
 }
 
 it('a trial that reaches its CPU limit before it has recorded anything is unknown', async () => {
-  const line = await lineAfter(new TrialStopped('stopped at the CPU limit'));
+  const line = await lineAfter(new TrialStopped({ reason: 'stopped at the CPU limit', wasHealthy: false }));
   expect(line).toMatchObject({ isUnknown: true, note: 'stopped at the CPU limit' });
   expect(line.finding).toBeUndefined();
 });

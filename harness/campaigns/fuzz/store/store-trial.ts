@@ -16,6 +16,7 @@ import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { isCoverage } from '../../../facts/assertions.ts';
+import { errorsIn } from '../../../facts/tally.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { readLeaders } from '../../../run-directory/leaders-file.ts';
@@ -42,7 +43,7 @@ import type { WatchedRun } from './measure-election.ts';
 import { longStallMs } from './overdue.ts';
 import type { TrialConfig } from './search-space.ts';
 import { isStalledAt, trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
-import { deferralCauseOf, type Stop, timeWasUp } from './trial-stop.ts';
+import { type Stop, timeWasUp } from './trial-stop.ts';
 import { whyUnreadable } from './unreadable-store.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
@@ -52,7 +53,14 @@ export interface TrialExecutor extends AsyncDisposable {
 }
 
 /** The executor stopped the test before it had recorded anything. */
-export class TrialStopped extends EnvironmentError {}
+export class TrialStopped extends EnvironmentError {
+  readonly stop: Stop;
+
+  constructor(stop: Stop) {
+    super(stop.reason);
+    this.stop = stop;
+  }
+}
 
 export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'events'> {
   /** The run directory. */
@@ -91,6 +99,8 @@ export interface StoreTrial extends FinishedTrial, Pick<Execution, 'diskCalls' |
   readonly problem?: HarnessProblem;
   /** It or a rerun has a violation that its config does not continue after. */
   readonly hasNewViolation?: boolean;
+  /** The kinds of errors that its control run had, if the trial is valid. */
+  readonly controlErrors?: readonly string[];
   /** Absent if the trial left no run. */
   readonly readRun?: () => Promise<SavedRun & WatchedRun>;
 }
@@ -143,7 +153,7 @@ async function runInScratch(executor: TrialExecutor, context: Context): Promise<
     return {
       line: { ...drawnOf(context), digest: '', simulatedMs: 0, events: 0, ...outcome },
       isOutOfTime: outcome.note === timeWasUp,
-      deferredBy: deferralCauseOf(outcome.note),
+      isDeferred: error instanceof TrialStopped && error.stop.isDeferred === true,
       ...removal,
     };
   }
@@ -178,12 +188,15 @@ async function trialOf(
     await copyRun(directory, to);
     await writeReports(await inCopy(to), openRunDirectory(to), () => {});
   };
-  if (execution.isValid)
+  if (execution.isValid) {
+    const saved = await readSavedRun(directory);
     return {
-      line: { ...line, ...(await validOutcome(directory)) },
+      line: { ...line, ...validOutcome(saved) },
+      controlErrors: errorsIn(saved.control?.calls?.closing ?? []),
       saveRun: async (to) => saveChecked(to, await check()),
       ...observed,
     };
+  }
   observer?.onActivity(() => checkLabel);
   const checked = await check();
   const { run } = checked;
@@ -209,7 +222,7 @@ async function trialOf(
     line: { ...line, ...outcomeOf(run, execution, repeats), ...defined({ note: cause, cause }) },
     isUnreadable: cause !== undefined,
     isOutOfTime: stopped?.reason === timeWasUp && !isStalledAt(stopped, run),
-    deferredBy: hasNewViolation ? undefined : deferralCauseOf(stopped?.reason),
+    isDeferred: !hasNewViolation && stopped?.isDeferred === true,
     ...defined({ stalledMs: longStallMs(run) }),
     reruns: reruns.filter((each) => each.line.finding?.kind === 'violation'),
     hasNewViolation,
@@ -221,8 +234,7 @@ async function trialOf(
 }
 
 /** A valid run is not checked again. */
-async function validOutcome(directory: string): Promise<Partial<TrialLine>> {
-  const run = await readSavedRun(directory);
+function validOutcome(run: SavedRun): Partial<TrialLine> {
   return { ...defined({ checklist: run.checklist, excused: run.excused }), ...testedIn(run) };
 }
 

@@ -11,7 +11,6 @@ import type { ExpectedViolation } from '../../runner/policy.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { PlannedTrial, TrialControl, TrialResult } from '../fuzz-target.ts';
 import type { TrialLine } from '../trial-line.ts';
-import { LapPool, tallyLaps, withOnlyLaps } from './lap-pool.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import { isDiskless, type Measured } from './remembered-probe.ts';
 import { replanTest, type StoreTest } from './replan-test.ts';
@@ -45,7 +44,8 @@ export class StoreTrials {
   readonly #reached = new Map<string, number>();
   /** The faults that were dropped because the environment cannot inject them. */
   readonly #impossible = new Set<string>();
-  readonly #laps = new LapPool();
+  /** The errors that control runs have had. A short warm-up often misses them, and they are not new to later trials. */
+  readonly #backgroundErrors = new Set<string>();
   #hasServed = false;
 
   constructor(search: OpeningSearch, setup: Setup) {
@@ -76,10 +76,7 @@ export class StoreTrials {
       faults: (config.nemesis ?? []).flatMap((entry) => [entry, faultOf(entry)]),
       ...defined({ opening: parts, lengthMs }),
       isNeeded: () => this.#possibleTest(test) !== undefined && (!isOptional || aimsAt.some(isRare)),
-      run: (control) =>
-        control.deferral === 'settling'
-          ? this.#settle(this.#possibleTest(test) ?? test, control)
-          : this.#runPossible(this.#possibleTest(test) ?? test, control),
+      run: (control) => this.#runPossible(this.#possibleTest(test) ?? test, control),
     };
   }
 
@@ -87,16 +84,6 @@ export class StoreTrials {
   #possibleTest(test: StoreTest): StoreTest | undefined {
     const isPossible = (test.config.nemesis ?? []).every((entry) => !this.#impossible.has(faultOf(entry)));
     return isPossible ? test : replanTest(this.search, test, this.#setup.plan.shard);
-  }
-
-  /** Most doubts come from a warm-up that missed a rare error. A few laps without faults show that far sooner than a control run. */
-  async #settle(test: StoreTest, control: TrialControl): Promise<StoreTrial> {
-    const withoutFaults = await this.run({ config: withOnlyLaps(test.config) }, control);
-    if (withoutFaults.hasNewViolation === true) return withoutFaults;
-    const saved = await withoutFaults.readRun?.();
-    if (saved !== undefined) this.#laps.add(test.config, tallyLaps(saved));
-    await withoutFaults[Symbol.asyncDispose]();
-    return this.run(test, control);
   }
 
   async #runPossible(test: StoreTest, control: TrialControl): Promise<StoreTrial> {
@@ -122,12 +109,16 @@ export class StoreTrials {
     const onChecked = (line: TrialLine): void => {
       if (!this.#mayBeFailedStart(line)) control.observer?.onChecked(namedLine(line));
     };
-    const informed = this.#laps.applyTo(continuingAfterKnown(config, system, expected, this.#found));
+    const informed = {
+      ...continuingAfterKnown(config, system, expected, this.#found),
+      ...(this.#backgroundErrors.size > 0 && { backgroundErrors: [...this.#backgroundErrors] }),
+    };
     const trial = await this.#execute(informed, {
       ...control,
       observer: control.observer && { ...control.observer, onChecked },
     });
-    if (trial.deferredBy !== undefined) return { ...trial, line: namedLine(trial.line) };
+    if (trial.isDeferred === true) return { ...trial, line: namedLine(trial.line) };
+    for (const error of trial.controlErrors ?? []) this.#backgroundErrors.add(error);
     this.unreadable.add(trial.line, trial.isUnreadable === true);
     // A fixed range of seeds draws the same trials whatever it finds.
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);

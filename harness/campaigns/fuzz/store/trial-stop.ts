@@ -2,27 +2,18 @@
 
 import { addAbortListener } from 'node:events';
 import { readSavedRun } from '../../../run-directory/read-run.ts';
-import { readActivity } from '../../../terminal/activity-file.ts';
-import { samplingLabel } from '../../../terminal/run-status.ts';
-import type { DeferralCause, TrialControl } from '../fuzz-target.ts';
+import type { TrialControl } from '../fuzz-target.ts';
 import { isInFinalPhase, isOverdue, isStuckSince } from './overdue.ts';
 
 export const timeWasUp = "stopped when the campaign's time was up";
-const wasInDoubt = 'stopped to be settled later';
 const wasStalled = 'stopped in a stall, to be settled later';
-
-const doubtPollMs = 200;
 
 export interface Stop {
   readonly reason: string;
   /** The trial was not overdue at its limit. It may look so by the time that it has stopped. */
   readonly wasHealthy: boolean;
-}
-
-/** Undefined unless a stop for this reason defers the trial. */
-export function deferralCauseOf(reason: string | undefined): DeferralCause | undefined {
-  if (reason === wasInDoubt) return 'doubt';
-  return reason === wasStalled ? 'stall' : undefined;
+  /** The trial must run again. */
+  readonly isDeferred?: true;
 }
 
 export class TrialStop implements Disposable {
@@ -37,7 +28,6 @@ export class TrialStop implements Disposable {
   #state: 'running' | 'overdue' | 'ended';
   /** Where the history ended at the previous `ifStuck`. */
   #lastTime: number | undefined;
-  #doubtTimer: NodeJS.Timeout | undefined;
 
   constructor({ signal, deadline, observer, deferral }: TrialControl) {
     this.#state = deferral === 'settling' ? 'overdue' : 'running';
@@ -62,13 +52,6 @@ export class TrialStop implements Disposable {
     this.#observer?.onOverdue();
   }
 
-  /** Stops the trial once it begins to measure an error rate, which can take ten times as long as its faults did. */
-  whenInDoubt(): void {
-    this.#doubtTimer = setInterval(() => {
-      if (readActivity(this.#locate())?.startsWith(samplingLabel) === true) this.now(wasInDoubt, true);
-    }, doubtPollMs);
-  }
-
   /** Stops the trial if it has been stalled since the previous call. One that measures the store must first reach its final phase. */
   async ifStuck(isMeasuring: boolean): Promise<void> {
     const directory = this.#locate();
@@ -76,18 +59,22 @@ export class TrialStop implements Disposable {
     const trial = await readSavedRun(directory).catch(() => undefined);
     if (trial === undefined || trial.history.length === 0) return;
     const isStuck = this.#lastTime !== undefined && isStuckSince(trial, this.#lastTime);
-    if (isStuck && (!isMeasuring || isInFinalPhase(trial))) this.now(wasStalled, true);
+    if (isStuck && (!isMeasuring || isInFinalPhase(trial)))
+      this.#stop({ reason: wasStalled, wasHealthy: true, isDeferred: true });
     this.#lastTime = trial.history.time(trial.history.length - 1);
   }
 
   now(reason: string, wasHealthy = false): void {
-    this.stopped ??= { reason, wasHealthy };
+    this.#stop({ reason, wasHealthy });
+  }
+
+  #stop(stop: Stop): void {
+    this.stopped ??= stop;
     this.#limit.abort();
   }
 
   [Symbol.dispose](): void {
     this.#state = 'ended';
-    clearInterval(this.#doubtTimer);
     this.#listener?.[Symbol.dispose]();
   }
 }

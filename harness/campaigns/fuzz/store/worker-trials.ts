@@ -41,7 +41,7 @@ export class WorkerTrials implements TrialExecutor {
     if (wasBadLuck(attempt) && !signal.aborted) attempt = await this.#runner.run(test, scratch, signal);
     if (attempt.usageError !== undefined) throw new UsageError(attempt.usageError);
     if (attempt.folder === undefined) {
-      if (stop.stopped) throw new TrialStopped(stop.stopped.reason);
+      if (stop.stopped) throw new TrialStopped(stop.stopped);
       const output = await readFile(join(scratch, test.name, 'output.txt'), 'utf8').catch(() => '');
       throw new EnvironmentError(output.trim().split('\n').at(-1) || attempt.sentence);
     }
