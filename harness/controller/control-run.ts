@@ -16,6 +16,7 @@ import { controlOf } from '../verdict/checks/control-facts.ts';
 import { controlDirectory, wrongResultsOf } from '../verdict/checks/judge-control.ts';
 import { withoutControl, withoutFaults } from '../verdict/excuses/end-excuses.ts';
 import type { JudgedRun } from '../verdict/excuses/excuse.ts';
+import { pendingAtEnd } from '../verdict/laps/pending.ts';
 import type { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
 
@@ -27,10 +28,14 @@ export function needsControl(excused: readonly ExcusedEvent[] = []): boolean {
 }
 
 /** Faults make a run longer, so the control gets the run's actual times. Its records and sessions are then at least as old. */
-export function controlTiming({ timeline }: JudgedRun) {
+export function controlTiming(run: JudgedRun) {
+  const { timeline } = run;
   const startMs = (phase: string): number => Math.ceil(timeline.timeOf(phase) / nanosPerMs);
   const [warmUpMs, recoveryMs, recheckMs] = [startMs('main'), startMs('recovery'), startMs('recheck')];
-  const samples = timeline.lastLaps.flatMap(({ sampledLaps }) => sampledLaps ?? []);
+  // Extra laps also precede the quiet time, and make the system older. The laps after it ask for them only to count errors.
+  const samples = timeline.lastLaps
+    .filter((lap) => !lap.isLate || pendingAtEnd(lap, run).lost.some(({ rise }) => rise !== undefined))
+    .flatMap(({ sampledLaps }) => sampledLaps ?? []);
   return {
     ...(samples.length > 0 && { extraLaps: Math.max(...samples) }),
     warmUpMs,

@@ -10,6 +10,8 @@ export interface CountedCall extends Service {
   readonly client: number;
   /** The kind of its error. Undefined if it was answered. */
   readonly error: string | undefined;
+  /** Its error is one of an outage, such as a timeout or HTTP 500. */
+  readonly isOutage?: boolean;
   readonly isInLap?: boolean;
 }
 

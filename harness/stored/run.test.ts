@@ -34,8 +34,8 @@ it.each([
 it.each([
   ['0.4.0', {}, { actions: null, liveness: { ...stall, excused: [] }, nodes: null, costs: null }],
   ['0.8.0', { isPinned: true }, { liveness: { ...stall, excused: [] }, nodes: null }],
-  ['0.10.0', {}, { costs: null }],
-  ['0.10.0', { isPinned: true }, undefined],
+  ['0.10.0', {}, { liveness: { ...stall, excused: [] }, nodes: null, costs: null }],
+  ['0.10.0', { isPinned: true }, { liveness: { ...stall, excused: [] }, nodes: null }],
 ])('a run of %s with %j keeps the results %j', (version, plan, recorded) => {
   expect(Object(migrated({ plan }, version)).recordedChecks).toEqual(recorded);
 });

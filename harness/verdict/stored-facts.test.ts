@@ -60,7 +60,7 @@ it('leaves late work unknown by its control run, and lists a recurring exception
   );
   expect([conclusion, reason]).toEqual(['unknown', expect.stringContaining('use --final-timeout 2m')]);
   expect(excused?.map(({ excuse }) => excuse)).toEqual(
-    expect.arrayContaining(['logged-exception', 'late-work']),
+    expect.arrayContaining(['logged-exception', 'unclear-control']),
   );
   expect(JSON.stringify(checklist)).toContain('passed without connecting to any node');
   expect(JSON.stringify(excused)).toContain('still occurred after the last heal');
@@ -100,17 +100,15 @@ it('knows the HTTP statuses and the added warm-up of a run', async () => {
 });
 
 it.each([
-  ['was as slow', {}, 'valid'],
+  ['was as slow', { slowMs: { mail: 403 } }, 'valid'],
   ['was far faster', { slowMs: { mail: 50 } }, 'violation'],
   ['did not end', { slowMs: undefined, isPartial: true }, 'unknown'],
 ])('checks a slow lap if the control run %s', async (_, changes, conclusion) => {
-  const copy = await mkdtemp(join(tmpdir(), 'faultline-facts-'));
-  onTestFinished(() => rm(copy, { recursive: true }));
-  await cp(join(import.meta.dirname, 'testdata/slow-control-run'), copy, { recursive: true });
+  const copy = await unpackRun('mailer/drags');
   const run = JSON.parse(await readFile(join(copy, 'run.json'), 'utf8'));
   await writeFile(
     join(copy, 'run.json'),
-    JSON.stringify({ ...run, control: { ...run.control, ...changes } }),
+    JSON.stringify({ ...run, verdict: undefined, control: { ...run.control, ...changes } }),
   );
   expect((await verdictOf(copy)).conclusion).toBe(conclusion);
 });

@@ -14,6 +14,15 @@ export function isTimeout({ error }: Pick<Op, 'error'>): boolean {
   return error !== undefined && mentionsTimeout(error);
 }
 
+/** A timeout, a lost connection or an HTTP status from 500 to 599. */
+export function isOutage(op: Pick<Op, 'error'>): boolean {
+  return (
+    isTimeout(op) ||
+    isOutageText(errorOf(op)) ||
+    /(?:^|\b(?:HTTP|status|code)\D{0,8})5\d\d\b/i.test(errorOf(op))
+  );
+}
+
 /** Whether the error came from a node that runs, and not from a timeout or a lost connection. */
 export function isReply(op: Pick<Op, 'error'>): boolean {
   const isUnreached = isOutageText(errorOf(op)) && !/\b(?:HTTP|status)\D{0,8}[45]\d\d\b/i.test(errorOf(op));

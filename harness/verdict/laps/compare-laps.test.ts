@@ -302,5 +302,5 @@ it('a run without faults waits only for an error that has clearly risen', () => 
 });
 
 it('accepts a small rise of an error', () => {
-  expect(shortfall('+++x|+ +++x|+', '+++++++x +++++++x')).toBe('');
+  expect(shortfall('+++++++++++x +++++++++++x', '+++++x +++++x')).toBe('');
 });

@@ -51,9 +51,10 @@ export function shortfallOf(calls: readonly CountedCall[], baseline: Baseline): 
 }
 
 function risesOf(calls: readonly CountedCall[], baseline: Baseline): readonly Rise[] {
-  const before = warmUpTally(baseline.warmUp, servedTallyOf(calls));
-  const steady = servedTallyOf(sinceFirstAnswers(baseline.warmUp));
-  const known = [...baseline.knownErrors, ...errorsIn(before), ...errorsIn(steady)];
+  const opening = openingLap(baseline.warmUp, servedTallyOf(calls));
+  const steady = sinceFirstAnswers(baseline.warmUp);
+  const known = [...baseline.knownErrors, ...errorsIn(tallyOf(opening)), ...errorsIn(servedTallyOf(steady))];
+  const before = tallyOf(withoutHiccups(opening));
   // A new error that ended with the first answer was part of the recovery. Leaving out a known one would understate its rate.
   const lasting = new Set(sinceFirstAnswers(calls));
   const counted = calls.filter((each) => lasting.has(each) || known.includes(each.error ?? ''));
@@ -67,13 +68,20 @@ function risesOf(calls: readonly CountedCall[], baseline: Baseline): readonly Ri
 }
 
 /** Bursts cause more conflicts than other calls do, so this takes only the warm-up's lap, if it has one. */
-function warmUpTally(warmUp: readonly CountedCall[], servedNow: Tally): Tally {
+function openingLap(warmUp: readonly CountedCall[], servedNow: Tally): readonly CountedCall[] {
   const lap = warmUp.filter(({ isInLap }) => isInLap);
   const served = new Set(servedTallyOf(warmUp).map(serviceKey));
   const serving = new Set(servedNow.map(serviceKey));
   // A service that answers only now was a standby if another has stopped. Otherwise, its few calls had failed by chance.
   const compared = served.isSubsetOf(serving) ? serving : served;
-  return tallyOf(lap.length > 0 ? lap : warmUp).filter((each) => compared.has(serviceKey(each)));
+  return (lap.length > 0 ? lap : warmUp).filter((each) => compared.has(serviceKey(each)));
+}
+
+/** An outage error that no node had twice may belong to the start. As a rate, it would hide one broken worker in eight. */
+function withoutHiccups(calls: readonly CountedCall[]): readonly CountedCall[] {
+  const byNodeAndError = Map.groupBy(calls, ({ node, error }) => `${node} ${error}`);
+  const repeated = new Set([...byNodeAndError.values()].map(([, second]) => second?.error));
+  return calls.filter(({ error, isOutage }) => !isOutage || repeated.has(error));
 }
 
 /** The laps by which a system passes. One lap may miss a broken worker by luck, so each bad lap takes another good one. */

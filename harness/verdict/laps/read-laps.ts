@@ -5,7 +5,7 @@ import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import type { CountedCall } from '../../facts/tally.ts';
 import type { Lap, Timeline } from '../timeline.ts';
 import { findAbsentKeyErrors } from './absent-key-errors.ts';
-import { errorKind, isAnswer, isTimeout } from './call-errors.ts';
+import { errorKind, isAnswer, isOutage, isTimeout } from './call-errors.ts';
 import { callsBetween, type Ended, kindOfCall } from './ended-calls.ts';
 
 export type ReadCall = CountedCall & { readonly op: Ended };
@@ -50,6 +50,7 @@ function readCalls(ops: readonly Ended[], plan: JudgedPlan, timeline: Timeline):
       call: kindOfCall(op),
       client: Number(op.process) % (plan.concurrency ?? 1),
       error: isAnswer(op) || isOfAbsence(op) ? undefined : errorKind(op),
+      isOutage: !isAnswer(op) && isOutage(op),
       isInLap: op.isInLap,
     }));
 }
