@@ -16,7 +16,7 @@ import { controlOf } from '../verdict/checks/control-facts.ts';
 import { controlDirectory, wrongResultsOf } from '../verdict/checks/judge-control.ts';
 import { withoutControl, withoutFaults } from '../verdict/excuses/end-excuses.ts';
 import type { JudgedRun } from '../verdict/excuses/excuse.ts';
-import { pendingAtEnd } from '../verdict/laps/pending.ts';
+import { pendingAtEnd } from '../verdict/laps/laps.ts';
 import type { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
 

@@ -9,7 +9,7 @@ import { lapSize } from '../../facts/lap-size.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
 import { killIfAlive } from '../../nemesis/process/start-process.ts';
 import { readsToRepeat } from '../../verdict/checks/judge-unreadable.ts';
-import { isStalled } from '../../verdict/laps/is-stalled.ts';
+import { isStalled } from '../../verdict/laps/laps.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ScheduleOptions } from '../phases/schedule-options.ts';
 import { awaitRecovery } from './await-recovery.ts';

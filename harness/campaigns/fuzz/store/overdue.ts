@@ -6,7 +6,7 @@ import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { JudgedPlan } from '../../../facts/recorded-facts.ts';
 import { judgedRun } from '../../../verdict/check-run.ts';
 import { healthyPeriods } from '../../../verdict/checks/healthy-periods.ts';
-import { isAnswer, isReply } from '../../../verdict/laps/call-errors.ts';
+import { isAnswer, isReply } from '../../../verdict/laps/laps.ts';
 import { Timeline } from '../../../verdict/timeline.ts';
 
 interface Recorded {
