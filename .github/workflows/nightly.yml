@@ -53,6 +53,7 @@ jobs:
       - run: npm ci
       - run: npm run --silent bench:verdicts
       - run: npm run --silent bench:laps
+      - run: npm run --silent bench:followers
 
   linux-suites:
     runs-on: ubuntu-24.04
