@@ -3,6 +3,7 @@
 
 import { hasPassed, resultOf } from '../checkers/actions/steps.ts';
 import type { Op } from '../checkers/history/operation.ts';
+import type { Spent } from '../harness/core/catch-up-wait.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
 import { earlier, type OpGenerator, pending, type Wrapper, wrapper } from '../harness/generator/generator.ts';
 
@@ -25,7 +26,8 @@ interface State {
   /** The longest time that an answer stayed the same before it changed, which is about as long as a job takes. */
   readonly jobNanos: number;
   readonly startedAt?: number;
-  readonly costAtStart?: number;
+  /** When the wait last began anew, and what the run had cost by then. */
+  readonly wait?: { readonly from: number; readonly cost: number };
   readonly progressAt: number;
 }
 
@@ -37,10 +39,10 @@ const failedProperty: Answers = (op) => {
 };
 
 interface Extension {
-  /** A counter of what the run has cost so far. */
+  /** The system calls that the nodes have made so far. */
   readonly cost?: (() => number) | undefined;
-  /** Once the timeout has passed, it returns the whole wait, given the newest answer about each subject and the cost since the start. */
-  readonly waitMs: (newest: ReturnType<Answers>, cost: number) => number;
+  /** Once the timeout has passed, it returns the whole wait, given the newest answer about each subject and what it has taken since the latest progress. */
+  readonly waitMs: (newest: ReturnType<Answers>, spent: Spent) => number;
 }
 
 /** Like `timeLimit`, but the time counts from the latest progress. Needs the events of the whole run. */
@@ -55,23 +57,21 @@ export function whileProgressing(
     { actions: 0, seen: {}, jobNanos: 0, progressAt: 0 },
     {
       next(self, context) {
-        const {
-          startedAt = context.time,
-          costAtStart = cost(),
-          progressAt,
-          actions: count,
-          jobNanos,
-        } = self.state;
+        const { startedAt = context.time, progressAt, actions: count, jobNanos } = self.state;
         const maxNanos =
           count * baseMsPerAction * nanosPerMs + Math.min(2 * count * jobNanos, maxSlowJobsMs * nanosPerMs);
         const from = Math.min(Math.max(startedAt, progressAt), startedAt + maxNanos);
+        const wait = self.state.wait?.from === from ? self.state.wait : { from, cost: cost() };
         const timeoutAt = from + timeoutMs() * nanosPerMs;
+        const spent = (): Spent => ({
+          waitedMs: (context.time - from) / nanosPerMs,
+          systemCalls: cost() - wait.cost,
+        });
         const deadline =
           context.time < timeoutAt
             ? timeoutAt
-            : from + waitMs(newestAnswers(self.state), cost() - costAtStart) * nanosPerMs;
-        const state =
-          self.state.startedAt === undefined ? { ...self.state, startedAt, costAtStart } : self.state;
+            : from + waitMs(newestAnswers(self.state), spent()) * nanosPerMs;
+        const state = wait === self.state.wait ? self.state : { ...self.state, startedAt, wait };
         const next = self.inner.next(context);
         if (context.time >= deadline && next.kind !== 'exhausted') return onTimeout.next(context);
         if (next.kind !== 'pending') return self.pass(next, state);

@@ -14,17 +14,14 @@ const withNodes = wrapper(undefined, {
 /** Adds one element, and says how the final reads of two nodes end, with a final timeout of 30 s. */
 function endWith(
   shows: (node: number, seconds: number) => boolean,
-  hasVirtualTime: boolean,
   allowsStale = false,
   callsPerSecond?: number,
 ) {
   let seconds = 0;
-  const idleWait = callsPerSecond !== undefined && {
-    idleWait: { systemCalls: () => seconds * callsPerSecond, finalTimeoutMs: 30_000 },
-  };
+  const counted = callsPerSecond !== undefined && { systemCalls: () => seconds * callsPerSecond };
   const read = { f: 'read', key: 's' };
   const { finalGenerator = none, finalTimeLimit } = readsOnEachNode(
-    { nodes: 2, concurrency: 2, hasVirtualTime, allowsStale, ...idleWait },
+    { nodes: 2, concurrency: 2, allowsStale, ...counted },
     { firstRound: eachThread(sequence([read])), writes: ['add'], readsOf: (keys) => keys.map(() => read) },
   );
   const limit = finalTimeLimit!(() => 30_000, onNemesis(sequence([{ f: 'timeout' }])));
@@ -45,33 +42,33 @@ function endWith(
 const syncsAfter = (delay: number) => (node: number, seconds: number) => node === 0 || seconds >= delay;
 
 it.each([
-  [100, false, 'complete'],
-  [Infinity, false, 'timeout after 120 s'],
-  [540, true, 'complete'],
-  [Infinity, true, 'timeout after 600 s'],
-])('a replica that syncs after %d s, virtual time %s: %s', (delay, hasVirtualTime, end) => {
-  expect(endWith(syncsAfter(delay), hasVirtualTime)).toBe(end);
+  [100, 'complete'],
+  [Infinity, 'timeout after 120 s'],
+])('a replica that syncs after %d s in real time: %s', (delay, end) => {
+  expect(endWith(syncsAfter(delay))).toBe(end);
 });
 
 it('waits no longer for a write that no node has', () => {
-  expect(endWith(() => false, true)).toBe('timeout after 30 s');
+  expect(endWith(() => false)).toBe('timeout after 30 s');
 });
 
 it('waits longer for nodes that are all behind where stale reads are allowed', () => {
-  expect(endWith((_, seconds) => seconds >= 50, false, true)).toBe('complete');
+  expect(endWith((_, seconds) => seconds >= 50, true)).toBe('complete');
 });
 
 it.each([
   [900, 100, /^complete$/],
   [20 * 3600, 1, /^complete$/],
   [Infinity, 1, /^timeout after 86400 s$/],
-  [Infinity, 100, /^timeout after 5[0-5]\d\d s$/],
-  [Infinity, 10_000, /^timeout after 600 s$/],
+  [540, 1_000, /^complete$/],
+  [Infinity, 100, /^timeout after 6[0-6]\d\d s$/],
+  [Infinity, 4_000, /^timeout after 600 s$/],
+  [Infinity, 100_000, /^timeout after 30 s$/],
 ])('a simulated replica that syncs after %d s, at %d system calls a second: %s', (delay, calls, end) => {
-  expect(endWith(syncsAfter(delay), true, false, calls)).toMatch(end);
+  expect(endWith(syncsAfter(delay), false, calls)).toMatch(end);
 });
 
 it('spends cheap time on nodes that are all behind only where stale reads are allowed', () => {
-  expect(endWith((_, seconds) => seconds >= 900, true, true, 1)).toBe('complete');
-  expect(endWith((_, seconds) => seconds >= 900, true, false, 1)).toBe('timeout after 30 s');
+  expect(endWith((_, seconds) => seconds >= 900, true, 1)).toBe('complete');
+  expect(endWith((_, seconds) => seconds >= 900, false, 1)).toBe('timeout after 30 s');
 });

@@ -5,7 +5,7 @@ import { owedWrites, refusesReads } from '../checkers/consistency/stale-nodes.ts
 import type { Call, Op } from '../checkers/history/operation.ts';
 import { canonicalJson, type Json } from '../checkers/json.ts';
 import { AcknowledgedWrites } from '../checkers/transactions/missing-writes.ts';
-import { extendedWaitMs, repairFactors } from '../harness/core/replica-wait.ts';
+import { catchUpWaitMs, pauseShare, type Spent } from '../harness/core/catch-up-wait.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
 import { until } from '../harness/generator/feedback.ts';
 import { type OpGenerator, pipe } from '../harness/generator/generator.ts';
@@ -16,9 +16,6 @@ import { onThreads } from '../harness/generator/threads.ts';
 import { whileProgressing } from './backlog.ts';
 import { furtherRounds } from './further-rounds.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
-
-/** A pause of the simulator's extended wait, as a share of its length so far. A day then takes about eighty rounds. */
-const idlePauseShare = 1 / 10;
 
 interface FinalReads {
   /** It gets the events of the whole run. */
@@ -32,12 +29,10 @@ interface FinalReads {
 
 /** A replica whose answers keep changing is catching up, so the final timeout counts from its last change. */
 export function readsOnEachNode(
-  size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'hasVirtualTime' | 'allowsStale' | 'idleWait'>,
+  size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'allowsStale' | 'systemCalls'>,
   { firstRound, writes, readsOf, isOnce = false }: FinalReads,
 ): Pick<WorkloadParts, 'finalGenerator' | 'finalSeesAll' | 'finalTimeLimit'> {
-  const { nodes, concurrency, hasVirtualTime, allowsStale, idleWait } = size;
-  // With stale reads, the nodes that serve clients may all be behind.
-  const agreedFactor = allowsStale ? repairFactors.real : 1;
+  const { nodes, concurrency, allowsStale, systemCalls } = size;
   const nodeOf = (process: Op['process']): number => (Number(process) % concurrency) % nodes;
   const next = (completions: readonly Op[], earlier: readonly Op[]): OpGenerator | undefined => {
     const final = completions.map(asTransaction);
@@ -69,12 +64,11 @@ export function readsOnEachNode(
     return rounds.length === 0 ? undefined : any(...rounds);
   };
   const minPauseMs = (final: readonly Op[]): number =>
-    idleWait === undefined
-      ? 0
-      : Math.round(idlePauseShare * (unchangedMs(final) - repairFactors.virtual * idleWait.finalTimeoutMs));
-  const waitMs = (newest: ReturnType<typeof valuesRead>, timeoutMs: number, systemCalls: number): number => {
-    const factor = disagree(newest) ? repairFactors[hasVirtualTime ? 'virtual' : 'real'] : agreedFactor;
-    return extendedWaitMs(factor * timeoutMs, factor > 1 && idleWait !== undefined ? systemCalls : undefined);
+    systemCalls === undefined ? 0 : Math.round(pauseShare * unchangedMs(final));
+  const waitMs = (newest: ReturnType<typeof valuesRead>, timeoutMs: number, spent: Spent): number => {
+    // Nodes that agree can all be behind only if they may serve stale reads. Otherwise, the write is lost.
+    const mayCatchUp = allowsStale === true || disagree(newest);
+    return mayCatchUp ? catchUpWaitMs(timeoutMs, systemCalls && spent) : timeoutMs;
   };
   return {
     finalGenerator: pipe(
@@ -84,8 +78,8 @@ export function readsOnEachNode(
     finalSeesAll: true,
     finalTimeLimit: (timeoutMs, onTimeout) =>
       whileProgressing(writes, timeoutMs, onTimeout, valuesRead, {
-        cost: idleWait?.systemCalls,
-        waitMs: (newest, systemCalls) => waitMs(newest, timeoutMs(), systemCalls),
+        cost: systemCalls,
+        waitMs: (newest, spent) => waitMs(newest, timeoutMs(), spent),
       }),
   };
 }

@@ -28,7 +28,7 @@ export interface WorkloadSize extends api.WorkloadSize {
   /** Likewise for the registers that clients read and change all the time. */
   readonly hasMixedDeletes?: boolean;
   /** Present where waiting costs only the nodes' system calls. */
-  readonly idleWait?: { readonly systemCalls: () => number; readonly finalTimeoutMs: number };
+  readonly systemCalls?: () => number;
 }
 
 /** For making a workload only to inspect it. */

@@ -102,8 +102,6 @@ export interface Snapshot extends Addressed {
   readonly type: 'snapshot';
   readonly term: number;
   readonly last: Position;
-  /** Of the whole message. Absent if it may be one of several equal chunks, or is from a node's own file, which may omit an offset. */
-  readonly content?: { readonly hash: string; readonly bytes: number };
 }
 
 /** Many stores answer a snapshot with this message too. */

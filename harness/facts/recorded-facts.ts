@@ -48,17 +48,12 @@ export interface LaggingFollower {
   readonly owed: number;
   /** For how long it did not advance. */
   readonly waitedMs: number;
-  /** The repeated messages, if a loop with its leader ended the wait. */
+  /** The snapshot messages that it received meanwhile, if any were seen. */
   readonly snapshots?: number;
-  readonly refusals?: number;
-  /** The bulk data that it was sent meanwhile. */
-  readonly sentBytes?: number;
-  /** Why it may have caught up without being seen to, as a clause. */
-  readonly unseen?: string;
 }
 
 /** A node that was seen neither to catch up after the last heal, nor to stay behind. */
-export interface UncheckedFollower {
+export interface UnseenFollower {
   readonly node: NodeName;
   /** What used to show its position. */
   readonly source: 'status' | 'messages';
@@ -128,7 +123,7 @@ export interface RecordedFacts {
   /** Absent if the run ended early, and in the register's fuzz trials. */
   readonly nodeReturns?: readonly NodeReturn[];
   readonly laggingFollowers?: readonly LaggingFollower[];
-  readonly uncheckedFollowers?: readonly UncheckedFollower[];
+  readonly unseenFollowers?: readonly UnseenFollower[];
   /** By node, the nodes that it used at the end of the run. Absent: every node uses all others. */
   readonly usedNodes?: Readonly<Record<NodeName, readonly NodeName[]>>;
   /** The nodes that a crash had left down at the end of the run. */

@@ -49,11 +49,10 @@ export function workloadOf(
   const calls = withoutCalls(entry, servedObjects(system)[entry.object], skipCalls);
   const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
   const { systemCalls } = environment;
-  const idleWait = systemCalls && { idleWait: { systemCalls, finalTimeoutMs } };
   const canDelete = system.deletesRegisters === true;
   return entry.make({
     ...sizes,
-    ...idleWait,
+    ...(systemCalls && { systemCalls }),
     hasDeletes: canDelete && asks('deletes'),
     hasMixedDeletes: canDelete && asks('mixed-deletes'),
     opsPerKey: perKey,

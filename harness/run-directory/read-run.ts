@@ -26,7 +26,7 @@ import type {
   NodeReturn,
   RecordedChecks,
   RecordedExit,
-  UncheckedFollower,
+  UnseenFollower,
 } from '../facts/recorded-facts.ts';
 import type { ServiceCount } from '../facts/tally.ts';
 import { isOldRun, migrateRun } from '../stored/run.ts';
@@ -169,7 +169,7 @@ const runSchema = v.object({
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
   nodeReturns: v.exactOptional(listOf<NodeReturn>()),
   laggingFollowers: v.exactOptional(listOf<LaggingFollower>()),
-  uncheckedFollowers: v.exactOptional(listOf<UncheckedFollower>()),
+  unseenFollowers: v.exactOptional(listOf<UnseenFollower>()),
   assertions: v.exactOptional(listOf<Assertion>()),
   failoverMessages: v.exactOptional(v.number()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),

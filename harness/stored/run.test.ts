@@ -72,6 +72,22 @@ it("gives a run's config and command today's names, and the first start that the
   });
 });
 
+it('lists the followers that were not seen, unless only a full recording hid them', () => {
+  const stuck = { node: 'n1', index: 5 };
+  const laggingFollowers = [stuck, { node: 'n2', index: 5, unseen: 'it no longer showed its position' }];
+  const uncheckedFollowers = [
+    { node: 'n3', source: 'status' },
+    { node: 'n4', source: 'messages', cutOffReason: 'the recording had reached its limit' },
+  ];
+  expect(migrated({ laggingFollowers, uncheckedFollowers })).toMatchObject({
+    laggingFollowers: [stuck],
+    unseenFollowers: [
+      { node: 'n3', source: 'status' },
+      { node: 'n2', source: 'messages' },
+    ],
+  });
+});
+
 it.each([null, 3, [], { format: 2, unexpectedExits: [] }])('leaves %j to the schema', (stored) => {
   expect(migrateRun(stored, results)).toBe(stored);
 });

@@ -11,8 +11,8 @@ export function isOldRun(stored: unknown): boolean {
 
 /** `results` is the run's results.json, if it has one. */
 export function migrateRun(stored: unknown, results?: unknown): unknown {
-  if (!isOldRun(stored)) return stored;
-  const run = membersOf(stored);
+  if (!isOldRun(stored)) return ifObject(stored, migrateFollowers);
+  const run = migrateFollowers(membersOf(stored));
   const [checker = 'linearizable'] = Object.keys(membersOf(membersOf(membersOf(results)['result'])['parts']));
   // Up to 0.3.0, a run recorded only the exits that were crashes.
   const crashes = elementsOf(run['unexpectedExits']).map((exit) => ({
@@ -35,6 +35,26 @@ export function migrateRun(stored: unknown, results?: unknown): unknown {
     verdict: (verdict) => ifObject(verdict, withReason),
     exits: (exits) => eachObject(Array.isArray(exits) ? exits.filter(isUnplanned) : exits, migrateExit),
   });
+}
+
+/**
+ * Up to 0.10.0, a follower that had stopped showing its index could be in either of two lists. One that was only missing from a full
+ * recording did not count against its run.
+ */
+function migrateFollowers(run: Members): Members {
+  const lagging = elementsOf(run['laggingFollowers']).map(membersOf);
+  const silent = lagging.filter(({ unseen }) => unseen !== undefined);
+  if (silent.length === 0 && run['uncheckedFollowers'] === undefined) return run;
+  return {
+    ...omit(run, 'uncheckedFollowers'),
+    laggingFollowers: lagging.filter((follower) => !silent.includes(follower)),
+    unseenFollowers: [
+      ...elementsOf(run['uncheckedFollowers']).filter(
+        (each) => membersOf(each)['cutOffReason'] === undefined,
+      ),
+      ...silent.map(({ node }) => ({ node, source: 'messages' })),
+    ],
+  };
 }
 
 /** Up to 0.10.0, a failure during a disk fault was kept apart. */

@@ -40,6 +40,7 @@ import { judgeRecovery, type Recovery } from './checks/recovery.ts';
 import { refusedAdditions } from './checks/refused-additions.ts';
 import { withActivity } from './checks/stall-activity.ts';
 import { judgeLeaderTargets } from './checks/unknown-leader.ts';
+import { unseenFollowers } from './checks/unseen-followers.ts';
 import type { JudgedRun } from './excuses/excuse.ts';
 import {
   addUpJudgements,
@@ -51,11 +52,9 @@ import {
   withItems,
   withOpenItems,
 } from './judgement.ts';
-import { idleReplicas } from './notes/idle-replicas.ts';
 import { withKillsFirst } from './notes/kills-without-files.ts';
 import { operatorRestarts } from './notes/operator-restarts.ts';
 import { replicationGaps } from './notes/replication-gaps.ts';
-import { uncheckedFollowers } from './notes/unchecked-followers.ts';
 import { judgeRaft } from './raft/judge-raft.ts';
 import { staleTermWarnings } from './raft/stale-terms.ts';
 import { internalChecks } from './signatures.ts';
@@ -138,8 +137,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const workloadResult = judgements[0]?.result;
   const crashes = crashesOf(run);
   const nodes = nodesOf(history, { ...checks, exits: crashes });
-  const followers = uncheckedFollowers(run, recovery.behind);
-  const returns = recovery.nodes && withOpenItems(recovery.nodes, followers.items);
+  const returns = recovery.nodes && withOpenItems(recovery.nodes, unseenFollowers(run));
   const ofNodes = [recovery.stall ?? caveatOnNodes(history, recovery), returns];
   judgements.push(
     judgeExits(run, nodes),
@@ -197,8 +195,6 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...leaderTargets.events,
     ...harmlessEvents(run),
     ...eventsOfControl(run, judgements),
-    ...idleReplicas(run, recovery.behind),
-    ...followers.events,
   ]);
   return checks.verdictOnly === true
     ? result

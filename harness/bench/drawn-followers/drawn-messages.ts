@@ -52,11 +52,8 @@ function exchangeAt(seconds: number, success: boolean, follower: Follower): read
 
 function requestAt(seconds: number, isAccepted: boolean, follower: Follower): RaftMessage {
   const [commit, index] = [leaderIndexAt(seconds), follower.indexAt(seconds)];
-  const flood = readableFloodAt(seconds, follower);
-  if (flood?.of === 'snapshots' && !isAccepted) {
-    const content = { hash: 'same', bytes: flood.bytesEach };
-    return { type: 'snapshot', term: 1, last: { index: commit, term: 1 }, content };
-  }
+  if (readableFloodAt(seconds, follower)?.of === 'snapshots' && !isAccepted)
+    return { type: 'snapshot', term: 1, last: { index: commit, term: 1 } };
   const entries = isAccepted ? [] : [{ term: 1 }];
   return { type: 'append', term: 1, prev: { index, term: 1 }, entries, commit };
 }

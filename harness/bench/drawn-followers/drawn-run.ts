@@ -8,8 +8,8 @@ import type { JudgedPlan, RecordedFacts } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../../verdict/check-run.ts';
 import { judgeRecovery } from '../../verdict/checks/recovery.ts';
+import { unseenFollowers } from '../../verdict/checks/unseen-followers.ts';
 import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
-import { uncheckedFollowers } from '../../verdict/notes/unchecked-followers.ts';
 import { faultAt, finalAt, healAt } from './followers.ts';
 
 export interface Ending {
@@ -52,6 +52,5 @@ export function runOf(events: readonly Event[], facts: Partial<RecordedFacts> = 
 }
 
 export function conclude(run: JudgedRun): Conclusion {
-  const recovery = judgeRecovery(run);
-  return conclusionOf([...(recovery.nodes?.items ?? []), ...uncheckedFollowers(run, recovery.behind).items]);
+  return conclusionOf([...(judgeRecovery(run).nodes?.items ?? []), ...unseenFollowers(run)]);
 }

@@ -33,8 +33,6 @@ export interface Kind {
   readonly isCorrect: boolean;
   readonly views: readonly View[];
   readonly draw: (random: Random) => Follower;
-  /** The rule is known to convict some of these, so they have no goal. */
-  readonly isBeyondLimit?: true;
 }
 
 /** The leader commits ten entries a second until the final phase. */
@@ -92,13 +90,10 @@ export const kinds: readonly Kind[] = [
     ...repairedAfter(random, between(random, 600, 21_600)),
     idleCallsPerSecond: between(random, 1, 20),
   })),
-  {
-    ...correct('busy, and repaired within 8 minutes', allViews, (random) => ({
-      ...repairedAfter(random, between(random, 20, 480)),
-      idleCallsPerSecond: between(random, 1_000, 5_000),
-    })),
-    isBeyondLimit: true,
-  },
+  correct('busy, and repaired within 8 minutes', allViews, (random) => ({
+    ...repairedAfter(random, between(random, 20, 480)),
+    idleCallsPerSecond: between(random, 1_000, 5_000),
+  })),
   correct('sent one huge snapshot', positions, sentHugeSnapshot),
   correct('silent during one huge snapshot', positions, (random) => ({
     ...sentHugeSnapshot(random),

@@ -45,13 +45,11 @@ async function measure(kind: Kind, view: View): Promise<Score> {
 const scores: Score[] = [];
 for (const kind of kinds) for (const view of kind.views) scores.push(await measure(kind, view));
 
-const count = (part: 'wrong' | 'unknown', isCounted: (kind: Kind) => boolean): number =>
-  sum(scores.filter(({ kind }) => isCounted(kind)).map((score) => score[part]));
-const falseConvictions = count('wrong', ({ isCorrect, isBeyondLimit }) => isCorrect && !isBeyondLimit);
-const falsePasses = count('wrong', ({ isCorrect }) => !isCorrect);
+const count = (part: 'wrong' | 'unknown', isCorrect: boolean): number =>
+  sum(scores.filter(({ kind }) => kind.isCorrect === isCorrect).map((score) => score[part]));
+const [falseConvictions, falsePasses] = [count('wrong', true), count('wrong', false)];
 process.stdout.write(
-  `Of ${runs * scores.length} runs: ${falseConvictions} false convictions, ` +
-    `${count('wrong', ({ isBeyondLimit }) => isBeyondLimit === true)} more beyond the rule's limit, ${falsePasses} false passes; ` +
-    `${count('unknown', ({ isCorrect }) => isCorrect)} correct and ${count('unknown', ({ isCorrect }) => !isCorrect)} broken followers are unknown\n`,
+  `Of ${runs * scores.length} runs: ${falseConvictions} false convictions and ${falsePasses} false passes; ` +
+    `${count('unknown', true)} correct and ${count('unknown', false)} broken followers are unknown\n`,
 );
 process.exitCode = falseConvictions + falsePasses === 0 ? 0 : 1;

@@ -24,11 +24,12 @@ const withNodes = wrapper(undefined, {
 export function waitForReads(follower: Follower): Ending {
   let seconds = finalAt;
   const systemCalls = (): number => costUntil(seconds, follower).systemCalls;
-  const size = { nodes: 2, concurrency: 2, hasVirtualTime: true, allowsStale: true };
-  const { finalGenerator = none, finalTimeLimit } = readsOnEachNode(
-    { ...size, idleWait: { systemCalls, finalTimeoutMs } },
-    { firstRound: eachThread(sequence([read])), writes: ['add'], readsOf: (keys) => keys.map(() => read) },
-  );
+  const size = { nodes: 2, concurrency: 2, allowsStale: true, systemCalls };
+  const { finalGenerator = none, finalTimeLimit } = readsOnEachNode(size, {
+    firstRound: eachThread(sequence([read])),
+    writes: ['add'],
+    readsOf: (keys) => keys.map(() => read),
+  });
   const onTimeout = onNemesis(sequence([{ f: 'phase', value: finalTimeoutMark }]));
   const finalReads = pipe(
     finalGenerator,

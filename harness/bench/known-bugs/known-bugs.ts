@@ -191,7 +191,7 @@ const hashicorpRaftBugs: readonly KnownBug[] = [
     number: 20,
     about: '#697: a deposed leader installs snapshots forever',
     matches: (found) =>
-      printed(found, /did not catch up.* was sent a snapshot/) ||
+      printed(found, /did not catch up.* was sent (a snapshot|[\d,]{3,} snapshot messages)/) ||
       (printed(found, /healthy majority served nothing|did not recover/) && keepsInstallingSnapshots(found)),
   },
 ];

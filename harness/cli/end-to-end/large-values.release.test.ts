@@ -75,13 +75,12 @@ describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {
 
   it('is a violation if it is resent for ever', async () => {
     const { sentence } = await test('drops', flags);
-    expect(sentence).toMatch(/^INVALID: n2 did not catch up.* was sent a snapshot 1\d\d times/);
+    expect(sentence).toMatch(/^INVALID: n2 did not catch up.* was sent \d+ snapshot messages/);
   });
 
   it('may take many final timeouts to transfer', async () => {
-    const { sentence, excused = [] } = await test('huge', flags);
+    const { sentence } = await test('huge', flags);
     expect(sentence).toMatch(/^VALID/);
-    expect(excused.map(({ excuse }) => excuse)).not.toContain('unchecked-follower');
   });
 
   it('leaves its follower unknown if it is unreadable, and no append follows', async () => {

@@ -3,6 +3,7 @@
 import { type AppendReply, endOf, type RaftEvent } from '../../../checkers/raft/events.ts';
 import { is, type MessageStep, type Step } from '../../../checkers/raft/steps.ts';
 import { type Visitor, walk } from '../../../checkers/raft/walk.ts';
+import type { UnseenFollower } from '../../facts/recorded-facts.ts';
 import type { StatusSample } from '../../facts/status-lines.ts';
 import { isLeader } from '../../verdict/status/invariants.ts';
 
@@ -18,6 +19,13 @@ export interface NodePosition {
 
 /** The positions in one log, in order of time. */
 export type LogPositions = readonly NodePosition[];
+
+export interface SeenPositions {
+  readonly source: UnseenFollower['source'];
+  readonly logs: readonly LogPositions[];
+  /** Why no further ones will be seen, as a clause. */
+  readonly cutOffReason?: string | undefined;
+}
 
 /** Without a leader, a commit index or a hash, each node's applied index may count something of its own. */
 function showsSharedLog(sample: StatusSample): boolean {

@@ -1,15 +1,18 @@
 // Connects the wait for followers to a running test.
 
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
-import { traitsOf } from '../../core/environment-traits.ts';
-import type { Clock } from '../../core/time/clock.ts';
+import type { RaftEvent } from '../../../checkers/raft/events.ts';
+import { bytesPerSystemCall } from '../../core/catch-up-wait.ts';
+import { type Clock, nanosPerMs } from '../../core/time/clock.ts';
+import type { LaggingFollower } from '../../facts/recorded-facts.ts';
+import { owesIndex } from '../../verdict/checks/lag-failures.ts';
+import { staleReplicasOf } from '../../verdict/checks/stale-replicas.ts';
+import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
 import type { NodeLifecycle } from '../cluster/node-lifecycle.ts';
 import type { Observers } from '../observers/observers.ts';
 import type { RunningTest } from '../state/running-test.ts';
-import { awaitFollowers, type SeenPositions } from './await-followers.ts';
-import { positionsInMessages, positionsInStatus } from './positions.ts';
-import { findRetryLoop, isCutOffByLoop } from './retry-loops.ts';
-import { lastSignOfLag } from './signs-of-lag.ts';
+import { awaitFollowers } from './await-followers.ts';
+import { positionsInMessages, positionsInStatus, type SeenPositions } from './positions.ts';
 
 interface Operations {
   /** The clock of the history. */
@@ -24,49 +27,61 @@ export async function recordFollowers(
   { clock, extraMs, lifecycle }: Operations,
 ): Promise<void> {
   const sampler = status.sampler();
-  const { declaresRaft, environment } = plan.summary;
+  const { declaresRaft } = plan.summary;
   if (sampler === undefined && declaresRaft !== true) return;
-  const { timeline, nodeReturns = [] } = state.judgedSoFar();
+  const run = state.judgedSoFar();
+  const { timeline } = run;
   // A system that has not recovered is reported as such.
   if (timeline.calls.some(({ f, outcome }) => f === awaitRecoveryCall && outcome.status === 'failed')) return;
   const recording = () => (declaresRaft === true ? raft.peek() : undefined);
-  const { hasVirtualTime } = traitsOf(environment);
-  const inMessages = (): SeenPositions => {
-    const recorded = recording();
-    if (recorded === undefined) return { source: 'messages', logs: [] };
-    const { events, cutOffReason } = recorded;
-    return {
-      source: 'messages',
-      logs: positionsInMessages(events),
-      cutOffReason,
-      isCutOffByLoop: isCutOffByLoop(recorded),
-    };
-  };
   const positions = (): SeenPositions => {
     const logs = positionsInStatus(sampler?.samples ?? []);
-    return logs.length === 0 ? inMessages() : { source: 'status', logs, fallback: inMessages };
+    if (logs.length > 0) return { source: 'status', logs };
+    const { events = [], cutOffReason } = recording() ?? {};
+    return { source: 'messages', logs: positionsInMessages(events), cutOffReason };
   };
-  const isBack = (node: string): boolean =>
-    nodeReturns.some((seen) => seen.node === node && seen.state === 'back');
-  const finalTimeoutMs = plan.finalMs + extraMs();
+  const { systemCalls } = plan.environment;
+  const owing = nodesThatOwe(run);
   state.observer.onWaitFor?.('followers to catch up');
-  const { lagging, unchecked } = await awaitFollowers(
+  const { lagging, unseen } = await awaitFollowers(
     {
       timeline,
       clock,
       timer: time,
-      finalTimeoutMs,
-      hasVirtualTime,
-      systemCalls: plan.environment.systemCalls,
+      finalTimeoutMs: plan.finalMs + extraMs(),
+      systemCalls: systemCalls && (() => systemCalls() + raft.sentBytes() / bytesPerSystemCall),
       positions,
-      retryLoopOf: (node, since) => findRetryLoop(recording()?.events ?? [], node, since, finalTimeoutMs),
-      lastSignOf: (lag) => lastSignOfLag(recording()?.events ?? [], lag),
-      bulkDataTo: (node, since) => (declaresRaft === true ? raft.bulkDataTo(node, since) : undefined),
       refresh: async () => sampler?.sampleAgain(),
-      isGone: (node) => !isBack(node) || lifecycle.isGone(node),
+      isAwaited: (node) => owing.includes(node) && !lifecycle.isGone(node),
     },
     state.ending,
   );
-  if (lagging.length > 0) state.seen.laggingFollowers = lagging;
-  if (unchecked.length > 0) state.seen.uncheckedFollowers = unchecked;
+  if (lagging.length > 0)
+    state.seen.laggingFollowers = lagging.map((each) =>
+      withSnapshots(each, recording()?.events ?? [], clock),
+    );
+  if (unseen.length > 0) state.seen.unseenFollowers = unseen;
+}
+
+/** A node that is down, or whose final reads stayed stale, is reported as that. */
+function nodesThatOwe(run: JudgedRun): readonly string[] {
+  const stale = staleReplicasOf(run.timeline.history, run.plan).map(({ node }) => node);
+  return (run.nodeReturns ?? [])
+    .filter(({ node, state }) => state === 'back' && !stale.includes(node) && owesIndex(node, run))
+    .map(({ node }) => node);
+}
+
+/** A leader that resends its snapshot forever is a common bug, so the result mentions them. */
+function withSnapshots(
+  follower: LaggingFollower,
+  events: Iterable<RaftEvent>,
+  clock: Clock,
+): LaggingFollower {
+  const since = clock.now() - follower.waitedMs * nanosPerMs;
+  let snapshots = 0;
+  for (const event of events) {
+    const isSnapshot = event.kind === 'receive' && event.message.type === 'snapshot';
+    if (isSnapshot && event.node === follower.node && event.time >= since) snapshots++;
+  }
+  return snapshots === 0 ? follower : { ...follower, snapshots };
 }

@@ -4,9 +4,7 @@ import type { StallEvidence } from '../../../checkers/faults/liveness.ts';
 import type { EndFailure, Outage } from '../excuses/excuse.ts';
 
 /** Without a node, it is the stall of the whole cluster. */
-export interface Failure
-  extends EndFailure,
-    Pick<Outage, 'isPrompt' | 'isFollower' | 'unseen' | 'untried' | 'isCutShort'> {
+export interface Failure extends EndFailure, Pick<Outage, 'isPrompt' | 'untried' | 'isCutShort'> {
   readonly node?: string;
   readonly detail: string;
   readonly evidence?: StallEvidence;

@@ -1,10 +1,9 @@
 // The nodes that did not catch up after the last heal.
 
-import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { bytesText } from '../../core/bytes-text.ts';
 import type { LaggingFollower } from '../../facts/recorded-facts.ts';
 import { type JudgedRun, roleOf } from '../excuses/excuse.ts';
+import { excuseOutage } from '../excuses/excuses.ts';
 import type { Failure } from './failure.ts';
 import { staleReplicasOf } from './stale-replicas.ts';
 
@@ -13,9 +12,14 @@ const slowSyncAdvice = 'if replicas sync more slowly, raise --final-timeout';
 export function lagFailures(run: JudgedRun): readonly Failure[] {
   const stale = staleFailures(run);
   const followers = (run.laggingFollowers ?? [])
-    .filter(({ node }) => !stale.some((failure) => failure.node === node))
+    .filter(({ node }) => owesIndex(node, run) && !stale.some((failure) => failure.node === node))
     .map((follower) => followerFailure(follower, run));
   return [...stale, ...followers];
+}
+
+/** A node owes no index if you have asked for or accepted what keeps it behind, such as damage to its data. */
+export function owesIndex(node: string, run: JudgedRun): boolean {
+  return excuseOutage({ nodes: [node] }, run)?.effect !== 'unknown';
 }
 
 function staleFailures(run: JudgedRun): readonly Failure[] {
@@ -29,33 +33,15 @@ function staleFailures(run: JudgedRun): readonly Failure[] {
   }));
 }
 
-function remarkOn({ sentBytes = 0, snapshots = 0, refusals = 0 }: LaggingFollower): string {
-  const clauses = [
-    ...(snapshots > 0 ? [`it was sent a snapshot ${plural(snapshots, 'time')}`] : []),
-    ...(refusals > 0 ? [`it refused at least ${plural(refusals, 'append')}`] : []),
-    ...(sentBytes > 0 ? [`${bytesText(sentBytes)} were sent to it in vain`] : []),
-  ];
-  if (clauses.length === 0) return slowSyncAdvice;
-  const remark = `${list(clauses)} in that time`;
-  // Bytes alone may belong to a single transfer that has yet to end.
-  return snapshots + refusals > 0
-    ? remark
-    : `${remark}; if one snapshot is that large, raise --final-timeout`;
-}
-
 function followerFailure(follower: LaggingFollower, run: JudgedRun): Failure {
-  const { node, index, owed, waitedMs, unseen } = follower;
-  const although = `although index ${owed} was committed before the last heal`;
+  const { node, index, owed, waitedMs, snapshots } = follower;
+  const sent =
+    snapshots === undefined ? '' : `; it was sent ${plural(snapshots, 'snapshot message')} in that time`;
   return {
     node,
     kind: 'stale',
-    isFollower: true,
-    unseen,
     signature: `${roleOf(node, run)} lacks committed entries`,
     share: 1,
-    detail:
-      unseen !== undefined
-        ? `it was last seen at index ${index}, ${although}`
-        : `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, ${although}; ${remarkOn(follower)}`,
+    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before the last heal${sent}; ${slowSyncAdvice}`,
   };
 }

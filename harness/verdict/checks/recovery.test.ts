@@ -3,10 +3,9 @@ import { History } from '../../../checkers/history/history.ts';
 import type { JudgedPlan, RecordedFacts } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
 import { judgedRun } from '../check-run.ts';
-import { levelOf } from '../excuses/excuses.ts';
-import { uncheckedFollowers } from '../notes/unchecked-followers.ts';
 import { nodeFailure, slowFailure } from './end-failures.ts';
 import { judgeRecovery } from './recovery.ts';
+import { unseenFollowers } from './unseen-followers.ts';
 
 const nemesis = (f: string, status: string, evidence = {}) => [
   { process: 'nemesis', f, time: 0, type: 'invoke' } as const,
@@ -98,7 +97,6 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   ['after a fault', clean, {}, 'violated'],
   ['without faults too', followerStays, {}, 'met', 'without-faults'],
   ['in real time', clean, local, 'not-shown', 'real-time'],
-  ['while a crash keeps another node down', { crashedNodes: ['n2'] }, {}, 'met', 'disturbed-follower'],
 ])('a follower that stays behind %s', (_, facts, more, status, excuse) => {
   const seen: RecordedFacts = {
     exits: [],
@@ -112,48 +110,32 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
 });
 
-it.each([
-  [{ sentBytes: 485e6 }, 'violated', '485 MB were sent to it in vain'],
-  [{ sentBytes: 110e6 }, 'violated', 'if one snapshot is that large, raise --final-timeout'],
-  [{ snapshots: 20 }, 'violated', 'it was sent a snapshot 20 times in that time'],
-  [{ unseen: 'the tap overflowed' }, 'not-shown', 'n1 may not have caught up: it was last seen at index 205'],
-])('a follower whose wait ended with %o', (ending, status, text) => {
+it.each<[string, Partial<RecordedFacts>, string, string]>([
+  ['is a violation', {}, 'violated', 'it was sent 20 snapshot messages in that time'],
+  ['owes nothing while a crash keeps another node down', { crashedNodes: ['n2'] }, 'met', 'it is running'],
+])('a follower that is sent snapshots and stays behind %s', (_, facts, status, text) => {
   const seen: RecordedFacts = {
     ...clean,
     exits: [],
     nodeReturns: [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' }],
-    laggingFollowers: [{ node: 'n1', index: 205, owed: 566, waitedMs: 30_000, ...ending }],
+    laggingFollowers: [{ node: 'n1', index: 205, owed: 566, waitedMs: 30_000, snapshots: 20 }],
+    ...facts,
   };
   const history = History.of(nemesis('kill', 'applied'));
   const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'] }, history, seen, false));
   expect(nodes?.items).toMatchObject([{ status, detail: expect.stringContaining(text) }]);
 });
 
-function uncheckedOf(follower: object, call = 'kill', more: Partial<JudgedPlan> = {}, behind: string[] = []) {
-  const nodes = ['n1', 'n2'];
-  const seen: RecordedFacts = {
-    exits: [],
-    uncheckedFollowers: nodes.map((node) => ({ node, source: 'status', ...follower })),
-  };
-  const run = judgedRun({ ...plan, nodes, ...more }, History.of(nemesis(call, 'applied')), seen, false);
-  return uncheckedFollowers(run, behind);
-}
-
-it.each<[string, string, Partial<JudgedPlan>, string[], string[]]>([
-  ['after a fault', 'kill', {}, [], ['n1', 'n2']],
-  ['if one is known to be behind', 'kill', {}, ['n1'], ['n2']],
-  ['without faults', 'await-leader', {}, [], []],
-  ['if they need not catch up', 'kill', { allow: ['liveness'] }, [], []],
-])('followers whose status lost its index %s', (_, call, more, behind, named) => {
-  expect(uncheckedOf({}, call, more, behind)).toMatchObject({
-    items: named.map((name) => ({ name, status: 'not-shown', obstacle: 'stall' })),
-    events: [],
-  });
-});
-
-it('a recording that ended early holds nothing against a follower', () => {
-  const { items, events } = uncheckedOf({ source: 'messages', cutOffReason: 'there were too many' });
-  expect([items, events.map(levelOf)]).toEqual([[], ['warning']]);
+it.each<[string, string, Partial<JudgedPlan>, string[]]>([
+  ['after a fault', 'kill', {}, ['n1']],
+  ['without faults', 'await-leader', {}, []],
+  ['if it need not catch up', 'kill', { allow: ['liveness'] }, []],
+])('a follower whose status lost its index %s', (_, call, more, named) => {
+  const seen: RecordedFacts = { exits: [], unseenFollowers: [{ node: 'n1', source: 'status' }] };
+  const run = judgedRun({ ...plan, ...more }, History.of(nemesis(call, 'applied')), seen, false);
+  expect(unseenFollowers(run)).toMatchObject(
+    named.map((name) => ({ name, status: 'not-shown', obstacle: 'stall' })),
+  );
 });
 
 const withSlowControl = (ms: number) => ({

@@ -32,8 +32,6 @@ export interface Recovery {
   /** Present if no node accepted a write. */
   readonly stall?: Judgement | undefined;
   readonly nodes?: Judgement | undefined;
-  /** The nodes that did not catch up. */
-  readonly behind: readonly string[];
   /** Why work that is late at the end of the run is no violation. */
   readonly deadline?: (Ruling & DeadlineExcuse) | undefined;
 }
@@ -65,7 +63,6 @@ export function judgeRecovery(run: JudgedRun, all: readonly Failure[] = failures
   return {
     stall: stall && judgeStall(stall, stallRuling),
     nodes: returns && judgeNodes(returns, stall !== undefined && stallRuling === undefined),
-    behind: all.flatMap(({ kind, node }) => (kind === 'stale' ? (node ?? []) : [])),
     deadline: deadline && { ...deadline, isStall: deadline.effect === 'stall' },
   };
 }
@@ -117,10 +114,9 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
   return { ...seen, ...back, ...worst, excused: judged.flatMap(({ excused }) => excused) };
 }
 
-function claimAbout(node: string, { kind, unseen, hasServedLater }: Failure): string {
+function claimAbout(node: string, { kind, hasServedLater }: Failure): string {
   if (kind === 'slow') return `${node} stayed slow`;
-  if (kind === 'stale')
-    return unseen === undefined ? `${node} did not catch up` : `${node} may not have caught up`;
+  if (kind === 'stale') return `${node} did not catch up`;
   return `${node} did not come back${hasServedLater ? ' in time' : ''}`;
 }
 

@@ -23,7 +23,7 @@ export interface StaleReplica {
 type Plan = Pick<JudgedPlan, 'workload' | 'checker' | 'lapCalls'>;
 
 /** What the run's workload stores; undefined if its nodes are not checked, or may serve no stale read. */
-export function kindWithStaleReads(plan: Plan): DataKind | undefined {
+function kindWithStaleReads(plan: Plan): DataKind | undefined {
   if (plan.lapCalls === undefined || plan.checker?.checker === 'linearizable') return undefined;
   return kindsByWorkload.get(plan.workload);
 }

@@ -26,10 +26,6 @@ export interface Outage {
   readonly untried?: readonly NodeName[] | undefined;
   /** The node answers all calls in time, but some with an error. */
   readonly isPrompt?: boolean;
-  /** The node is up, and only its position in the log is behind. */
-  readonly isFollower?: boolean;
-  /** Why that position is no longer known, as a clause. */
-  readonly unseen?: string | undefined;
   /** The run did not wait for long enough. */
   readonly isCutShort?: boolean;
 }

@@ -14,30 +14,6 @@ export const slowShutdown = {
   },
 } as const satisfies Excuse;
 
-export const idleReplica = {
-  id: 'idle-replica',
-  level: 'detail',
-  effect: 'valid',
-  text: {
-    what: 'A replica that may catch up only with the next write',
-    nodes: 'A node that may serve stale reads',
-    howLong: 'From a heal until the next write',
-    why: 'It may have been waiting for a timer instead.',
-  },
-} as const satisfies Excuse;
-
-export const uncheckedFollower = {
-  id: 'unchecked-follower',
-  level: 'warning',
-  effect: 'valid',
-  text: {
-    what: 'A node that was not seen to catch up',
-    nodes: 'A node without `status`, if the recording of Raft’s messages ended early',
-    howLong: 'After the last heal, unless `unseen-follower` covers it',
-    why: 'The run could not look, and its final reads still check the node.',
-  },
-} as const satisfies Excuse;
-
 export const loggedException = {
   id: 'logged-exception',
   level: ({ exception }) =>
@@ -293,7 +269,6 @@ export const gapExcuses: readonly Excuse[] = [
   unaimedFault,
   unreadDeletes,
   uncheckedLargeValues,
-  uncheckedFollower,
   recurringExits,
   turnedOff,
   unseenRaft,
@@ -305,12 +280,10 @@ export const gapExcuses: readonly Excuse[] = [
 
 export const listedExcuses = [
   slowShutdown,
-  idleReplica,
   loggedException,
   unknownLeader,
   unreadDeletes,
   uncheckedLargeValues,
-  uncheckedFollower,
   recurringExits,
   turnedOff,
   noFailover,

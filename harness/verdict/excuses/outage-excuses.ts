@@ -131,23 +131,6 @@ const faultExcuses: readonly Excuse[] = [
   },
 ];
 
-export const disturbedFollower = {
-  id: 'disturbed-follower',
-  level: 'detail',
-  text: {
-    what: 'A position in the log that stays behind',
-    nodes:
-      'A node that serves no stale reads, and that one of the rows from `allowed` to `known-crash` covers',
-    howLong: 'As long as that row says',
-    why: 'The cluster serves without it, and you have asked for or accepted what keeps it behind.',
-  },
-  outage(outage, run) {
-    if (outage.isFollower !== true) return false;
-    const declared = faultExcuses.filter(({ effect }) => effect !== 'stall');
-    return declared.map((row) => row.outage?.(outage, run)).find((reason) => typeof reason === 'string');
-  },
-} as const satisfies Excuse;
-
 export const readOnlyUntilRestart = {
   id: 'read-only',
   level: 'detail',
@@ -162,20 +145,6 @@ export const readOnlyUntilRestart = {
 
 export const outageExcuses = [
   readOnlyUntilRestart,
-  disturbedFollower,
-  {
-    id: 'unseen-follower',
-    level: 'detail',
-    effect: 'stall',
-    text: {
-      what: 'A position in the log that was behind when it was last seen',
-      nodes: 'A node that no longer shows its position, or whose messages are no longer recorded',
-      howLong: 'If messages still implied the lag late in the wait, or resending ended the recording',
-      why: 'It may have caught up since.',
-    },
-    outage: ({ unseen }) =>
-      unseen !== undefined && `${unseen}; a \`status\` with \`appliedIndex\` would tell`,
-  },
   ...faultExcuses,
   {
     id: 'real-time',

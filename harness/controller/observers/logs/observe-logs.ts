@@ -1,7 +1,7 @@
 // Keeps the nodes' logs with the times at which they grew, and searches them for the lines that the adapter forbids.
 
+import { catchUpWaitMs } from '../../../core/catch-up-wait.ts';
 import { simulatesInProcess } from '../../../core/environment-traits.ts';
-import { repairFactors } from '../../../core/replica-wait.ts';
 import { forbiddenPatterns } from '../../../core/system-roles.ts';
 import { logMarks } from '../../../nemesis/files/log-marks.ts';
 import { findAllForbiddenLines } from '../../../run-directory/forbidden-lines.ts';
@@ -36,7 +36,7 @@ function watchArrivals(
 ): Disposable | undefined {
   // The built-in simulator's log lines already have timestamps.
   if (simulatesInProcess(plan.environment)) return undefined;
-  const regularWaitMs = repairFactors.virtual * plan.finalMs + (plan.workload.recheck?.quietTimeMs ?? 0);
+  const regularWaitMs = catchUpWaitMs(plan.finalMs) + (plan.workload.recheck?.quietTimeMs ?? 0);
   const logFiles = environment.nodes.flatMap((node) => node.logFiles);
   return watchLogs(logFiles, (ms) => slowing?.pauseMs(ms, regularWaitMs) ?? ms);
 }

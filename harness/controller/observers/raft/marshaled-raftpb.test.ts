@@ -59,8 +59,7 @@ describe.each<[string, Transport]>([
     const { sent, findings } = read(correct.map(encode));
     expect(findings).toMatchObject({ messages: 10, unread: 0, unreadKinds: [], breaches: [] });
     // A snapshot's hash depends on its encoding.
-    const withoutHash = (each: object) => ({ ...each, content: undefined });
-    expect(sent.map(withoutHash)).toEqual(read(correct.map(withZeros)).sent.map(withoutHash));
+    expect(sent).toEqual(read(correct.map(withZeros)).sent);
   });
 
   test('shows a vote for an older log, with and without zeros', () => {

@@ -135,28 +135,7 @@ test("beside a Raft library's transport, only damage to that transport leaves do
   expect(unread(...raft, ...talk(0, [caller('\xff')]))).toEqual([{ type: 'other', mayHoldEntries: true }]);
 });
 
-test('a snapshot has the same hash only if it is sent again', () => {
-  const hashOf = (more: object): string | undefined => {
-    const [sent] = call('/snapshot', {
-      term: 1,
-      lastIncludedIndex: 9,
-      lastIncludedTerm: 1,
-      data: 'x',
-      ...more,
-    }).sent;
-    return sent?.type === 'snapshot' ? sent.content?.hash : 'no snapshot';
-  };
-  expect(hashOf({ offset: 0 })).toBe(hashOf({ offset: 0 }));
-  expect(hashOf({ offset: 0 })).not.toBe(hashOf({ offset: 1 }));
-  expect(hashOf({ done: false })).toBeUndefined();
-});
-
-test('unreadable bytes are bulk data once they reach 100 kB in a second', () => {
-  const half = talk(0, [caller('\xff'.repeat(50_000))]);
-  const dataTo = (node: string, ...traffic: object[]) =>
-    record(...open(0), ...traffic).source.bulkTransfers.to(node, 0);
-  const none = { bytes: 0, lastSentAt: -Infinity };
-  expect(dataTo('n2', ...half)).toEqual(none);
-  expect(dataTo('n2', ...half, ...half)).toEqual({ bytes: 100_000, lastSentAt: 4 });
-  expect(dataTo('n1', ...half, ...half)).toEqual(none);
+test('unreadable bytes count as sent', () => {
+  const { source } = record(...open(0), ...talk(0, [caller('\xff'.repeat(50_000))]));
+  expect(source.sentBytes).toBe(50_000);
 });

@@ -15,17 +15,16 @@ import type { Obstacle } from '../../../traffic/payload.ts';
 import type { Project } from '../../../traffic/protocol.ts';
 import { type OnArrival, type TappedMessage, TrafficReader } from '../../../traffic/traffic-reader.ts';
 import { AppendEvidence } from './append-evidence.ts';
-import { BulkTransfers } from './bulk-transfers.ts';
 import { Exchanges } from './exchanges.ts';
 import { entryCount, type MessageSource, maxRecordedItems } from './message-source.ts';
 import { OriginalRequests } from './original-requests.ts';
 import { unrelated } from './read-message.ts';
-import { withSnapshotHash } from './snapshot-hash.ts';
 
 export class NetworkSource implements MessageSource {
   readonly name = 'network';
   readonly appends = new AppendEvidence();
-  readonly bulkTransfers = new BulkTransfers();
+  /** All bytes between the nodes so far, whether or not they could be decoded. */
+  sentBytes = 0;
   cutOffReason: string | undefined;
   /** The tap may have missed messages from the start, so nothing can be concluded from the others. */
   isVoid = false;
@@ -70,7 +69,7 @@ export class NetworkSource implements MessageSource {
         this.appends.observe(event);
         this.#log.addStart(event);
       }
-      this.bulkTransfers.observe(event);
+      if (event.kind === 'send' || event.kind === 'send-datagram') this.sentBytes += event.bytes.length;
       this.#reader.read(event);
     }
   }
@@ -113,9 +112,7 @@ export class NetworkSource implements MessageSource {
     const payload = this.#exchanges.marshaled.resolved(tapped.payload);
     if (this.obstacle === undefined || (this.obstacle.remedy === undefined && payload.obstacle?.remedy))
       this.obstacle = payload.obstacle;
-    const messages = this.#exchanges
-      .messagesIn(payload, route.channel, role)
-      .map((message) => withSnapshotHash(message, payload));
+    const messages = this.#exchanges.messagesIn(payload, route.channel, role);
     const shaped = this.#originals.withShapes(messages, { payload, route }, role);
     return shaped.filter((each) => !('isTrivial' in each));
   }

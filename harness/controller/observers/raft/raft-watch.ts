@@ -13,7 +13,6 @@ import { type AwaitMessage, awaitIntervalMs, type RaftMessages } from '../../../
 import { followLogs } from '../../../run-directory/raft/packing/merge-logs.ts';
 import type { Project } from '../../../traffic/protocol.ts';
 import type { TestPlan } from '../../state/test-plan.ts';
-import type { BulkData } from './bulk-transfers.ts';
 import { FileSource } from './file-source.ts';
 import type { MessageSource } from './message-source.ts';
 import { NetworkSource } from './network-source.ts';
@@ -138,11 +137,10 @@ export class RaftWatch implements RaftMessages {
     return this.#files?.hasMessages || this.#tap?.isImmediate ? this.recording() : undefined;
   }
 
-  /** Times are on the history's clock. Undefined if the network is not watched. */
-  bulkDataTo(node: NodeName, since: number): BulkData | undefined {
-    const origin = this.#origin ?? 0;
-    const data = this.#network?.bulkTransfers.to(node, since + origin);
-    return data && { bytes: data.bytes, lastSentAt: data.lastSentAt - origin };
+  /** The bytes between the nodes, for as long as the network has been watched. */
+  sentBytes(): number {
+    this.#read();
+    return this.#network?.sentBytes ?? 0;
   }
 
   /** How many events have been read. */
