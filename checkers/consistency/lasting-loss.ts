@@ -19,14 +19,18 @@ export function hasLastingLoss(history: History, violations: readonly Counterexa
 
 type Loss = Pick<Counterexample, 'shape' | 'operations' | 'culprit'>;
 
+export function isGoneAfterWrite(history: History, loss: Loss, end?: number): boolean {
+  return missesAfterWrite(history, loss, end).some(() => true);
+}
+
 /**
- * The other write may go to any key. A fault between it and the read voids it, because the leader may be new again. Only reads that
- * began before `end` count.
+ * The operations that show the data still gone after another write, in order. That write may go to any key. A fault between it and
+ * the read voids it, because the leader may be new again. Only operations that began before `end` count.
  */
-export function isGoneAfterWrite(history: History, loss: Loss, end = history.length): boolean {
+export function* missesAfterWrite(history: History, loss: Loss, end = history.length): Generator<Operation> {
   const miss = loss.operations.find(({ id }) => id === loss.culprit);
-  if (miss === undefined) return false;
-  if (isWrite(miss)) return true;
+  if (miss === undefined) return;
+  if (isWrite(miss)) yield miss;
   const found = new Set<unknown>(Array.isArray(miss.result?.value) ? miss.result.value : []);
   const missed = loss.operations.filter(
     ({ call, completedAt }) => completedAt < miss.id && !found.has(call.value),
@@ -49,16 +53,17 @@ export function isGoneAfterWrite(history: History, loss: Loss, end = history.len
       continue;
     }
     if (operation.call.key !== miss.call.key) continue;
-    // A collection shows the later write itself.
-    if (isWrite(operation) && found.has(operation.call.value)) return true;
-    if (id < miss.id || !repeatsMiss(operation, miss, loss)) continue;
-    if (isWrite(operation)) return true;
+    const isRepeat = id >= miss.id && repeatsMiss(operation, miss, loss);
+    if (isWrite(operation)) {
+      // A collection shows the later write itself.
+      if (found.has(operation.call.value) || (isRepeat && id !== miss.id)) yield operation;
+      continue;
+    }
     // Until the cluster has settled, a write before the first miss may have gone to the old leader.
-    if (lastWrite <= (id > finalIndex ? storedAt : miss.completedAt)) continue;
+    if (!isRepeat || lastWrite <= (id > finalIndex ? storedAt : miss.completedAt)) continue;
     if (faults.every((fault) => fault.completion < lastWrite || fault.index > operation.completedAt))
-      return true;
+      yield operation;
   }
-  return false;
 }
 
 /** Whether the operation is known to have changed the store. */

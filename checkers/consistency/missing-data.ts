@@ -4,6 +4,7 @@ import type { CheckResult } from '../checker.ts';
 import type { Counterexample } from '../counterexample.ts';
 import type { History } from '../history/history.ts';
 import { areExplained, isLoss } from '../known-violations.ts';
+import { missedChange } from '../linearizability/explain/deleted-key.ts';
 import { rewordViolations } from '../reword-violations.ts';
 import { hasLastingLoss } from './lasting-loss.ts';
 
@@ -26,12 +27,20 @@ export function areKnown(
   return areExplained(hasLastingLoss(history, violations) ? violations : violations.map(asMissing), known);
 }
 
+/** A loss that the history does not show to last. */
 export function asMissing(violation: Counterexample): Counterexample {
-  const { shape, title, sentence } = violation;
-  if (title === undefined || !isLoss(violation)) return violation;
-  const missing = title.replace('lost', 'missing');
-  const words = { title: missing, sentence: sentence.replace(title, missing) };
-  return { ...violation, ...words, shape: 'stale-read', mayBeLost: true, suspectedLoss: shape };
+  const { shape, happened, operations, culprit } = violation;
+  if (happened === undefined || !isLoss(violation)) return violation;
+  const title = `missing ${missedData(violation)}`;
+  const key = operations.find(({ id }) => id === culprit)?.call.key;
+  const sentence = `${title}${key === undefined ? '' : ` on key ${key}`}: ${happened}`;
+  return { ...violation, shape: 'stale-read', mayBeLost: true, suspectedLoss: shape, title, sentence };
+}
+
+/** What to call the data that a loss is about. */
+export function missedData(loss: Counterexample): string {
+  if (loss.shape === 'lost-write') return missedChange(loss);
+  return loss.shape === 'lost-append' ? 'append' : 'element';
 }
 
 /** For the search for causes, to which missing data looks like lost data. */

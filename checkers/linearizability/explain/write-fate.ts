@@ -1,14 +1,14 @@
 // Tells a write that is lost from one that a stale read missed. The last reads of the old value decide: a replica that lagged
 // earlier says nothing about a loss that came later.
 
+import { missesAfterWrite } from '../../consistency/lasting-loss.ts';
 import { maxOf, minOf } from '../../extremes.ts';
-import { phases } from '../../faults/fault-spans.ts';
+import { faultCalls, phases } from '../../faults/fault-spans.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { sourcesOf, stateKeys } from '../shrink/direct-contradiction.ts';
 import { actor, type ExplanationInput, isBefore, isDone } from './explanation.ts';
 import { missedWrites } from './oldest-read.ts';
-import { isAfterKill, settledReads } from './restart-lag.ts';
 import { findSurvivingWrite } from './surviving-write.ts';
 
 export interface WriteFate {
@@ -63,8 +63,23 @@ function mayLagAfterRestart<State>(
   const evidence = new Set(foundBy);
   const hasLagged = missedWrites(model, all).some(({ read }) => !evidence.has(read));
   if (!hasLagged && restorersOf(input, newer).length === 0) return false;
-  const misses = notBefore(missesOf(input, newer), first);
-  return !isGoneEverywhere(input, settledReads(history, newer, misses));
+  const misses = missesOf(input, newer);
+  const [firstMiss = first] = misses;
+  const loss = { shape: 'lost-write', operations: [newer, firstMiss], culprit: firstMiss.id } as const;
+  const end = (misses.at(-1) ?? last).invokedAt + 1;
+  const lasting = new Set(missesAfterWrite(history, loss, end).map(({ id }) => id));
+  const settled = notBefore(misses, first).filter(({ id }) => lasting.has(id));
+  return !isGoneEverywhere(input, settled);
+}
+
+/** Whether a fault ended a process between the write and the read. */
+function isAfterKill(history: History, write: Operation, read: Operation): boolean {
+  return faultCalls(history).some(
+    ({ index, completion, outcome }) =>
+      completion > write.invokedAt &&
+      index < read.completedAt &&
+      Object.values(outcome.evidence.nodes ?? {}).some(({ now }) => now === 'dead'),
+  );
 }
 
 /** After a restart, all nodes may lag until a write commits. This is where the first one of the final phase completes, if there is any. */

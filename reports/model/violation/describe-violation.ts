@@ -1,7 +1,7 @@
 // Describes a counterexample in words, the same in every report: a title, and sections of sentences.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
-import { asSuspectedLoss } from '../../../checkers/consistency/missing-data.ts';
+import { asSuspectedLoss, missedData } from '../../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { invocationsOn } from '../../../checkers/history/operation-kinds.ts';
@@ -50,8 +50,8 @@ export function counterexampleTitle(violation: Counterexample): string {
   // The names of the shapes are about registers and collections, and would be wrong for an event or a rejection.
   if (evidence?.kind === 'elements' && evidence.isDescribed === true && title !== undefined)
     return capitalized(title);
-  const kind = suspectedLoss !== undefined ? shape.replace('lost', 'missing') : shape;
-  const noun = isLostDelete(apparent) ? kind.replace('write', 'delete') : kind;
+  const lostNoun = isLostDelete(apparent) ? 'lost delete' : shape;
+  const noun = suspectedLoss === undefined ? lostNoun : `missing ${missedData(apparent)}`;
   const name = shapeNames[shape] ?? capitalized(noun.replaceAll('-', ' '));
   return `${name}${key === undefined ? '' : ` on key ${keyText(key)}`}`;
 }

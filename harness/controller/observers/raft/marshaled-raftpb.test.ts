@@ -58,7 +58,6 @@ describe.each<[string, Transport]>([
   ])('is read as with zeros if %s writes them', (_, encode) => {
     const { sent, findings } = read(correct.map(encode));
     expect(findings).toMatchObject({ messages: 10, unread: 0, unreadKinds: [], breaches: [] });
-    // A snapshot's hash depends on its encoding.
     expect(sent).toEqual(read(correct.map(withZeros)).sent);
   });
 
