@@ -13,7 +13,7 @@ export function isOldRun(stored: unknown): boolean {
 /** `results` is the run's results.json, if it has one. */
 export function migrateRun(stored: unknown, results?: unknown): unknown {
   return ifObject(inFormat2(stored, results), (run) =>
-    update(run, {
+    update(migrateFollowers(run), {
       verdict: withMigratedItems,
       notes: withoutGapNotes,
       control: (control) => ifObject(control, (members) => update(members, { listed: migrateEvents })),
@@ -48,6 +48,26 @@ function inFormat2(stored: unknown, results: unknown): unknown {
     verdict: (verdict) => ifObject(verdict, withReason),
     exits: (exits) => eachObject(Array.isArray(exits) ? exits.filter(isUnplanned) : exits, migrateExit),
   });
+}
+
+/**
+ * Up to 0.10.0, a follower that had stopped showing its index could be in either of two lists. One that was only missing from a full
+ * recording did not count against its run.
+ */
+function migrateFollowers(run: Members): Members {
+  const lagging = elementsOf(run['laggingFollowers']).map(membersOf);
+  const silent = lagging.filter(({ unseen }) => unseen !== undefined);
+  if (silent.length === 0 && run['uncheckedFollowers'] === undefined) return run;
+  return {
+    ...omit(run, 'uncheckedFollowers'),
+    laggingFollowers: lagging.filter((follower) => !silent.includes(follower)),
+    unseenFollowers: [
+      ...elementsOf(run['uncheckedFollowers']).filter(
+        (each) => membersOf(each)['cutOffReason'] === undefined,
+      ),
+      ...silent.map(({ node }) => ({ node, source: 'messages' })),
+    ],
+  };
 }
 
 /** Up to 0.10.0, a failure during a disk fault was kept apart. */

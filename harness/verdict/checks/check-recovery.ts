@@ -4,15 +4,14 @@ import { liveness } from '../../../checkers/faults/liveness.ts';
 import { unrecoveredNodesResult } from '../../../checkers/faults/unrecovered-nodes.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import type { JudgedRun } from '../excuses/excuse.ts';
-import { idleReplicas } from '../notes/idle-replicas.ts';
 import { operatorRestarts } from '../notes/operator-restarts.ts';
-import { uncheckedFollowers } from '../notes/unchecked-followers.ts';
 import { uncomparedLaps } from '../notes/uncompared-laps.ts';
 import type { CheckedRun } from './check.ts';
 import { asOneCheck, combine, nothingToSay, type Outcome, withItems, withOpenItems } from './outcome.ts';
 import { withRecordedRecovery } from './recorded-recovery.ts';
 import { judgeRecovery, nodesCheck, type Recovery } from './recovery.ts';
 import { withActivity } from './stall-activity.ts';
+import { unseenFollowers } from './unseen-followers.ts';
 
 const recoveries = new WeakMap<JudgedRun, Recovery>();
 
@@ -29,14 +28,11 @@ export function hasRecovered(run: JudgedRun): boolean {
 }
 
 export function checkRecovery(run: CheckedRun): Outcome {
-  const { stall, nodes = nothingToSay, behind } = recoveryOf(run);
-  const followers = uncheckedFollowers(run, behind);
+  const { stall, nodes = nothingToSay } = recoveryOf(run);
   const cluster = stall === undefined ? replacedNodes(run) : withActivity(stall, liveness, run.raftFindings);
-  return withItems(combine(cluster, withOpenItems(nodes, followers.items)), [
+  return withItems(combine(cluster, withOpenItems(nodes, unseenFollowers(run))), [
     ...operatorRestarts(run),
     ...uncomparedLaps(run),
-    ...idleReplicas(run, behind),
-    ...followers.events,
   ]);
 }
 
