@@ -5,16 +5,17 @@ import type { HarnessMeasures } from '../api/run.ts';
 import { simulatesInProcess } from '../core/environment-traits.ts';
 import { adds } from '../facts/additions.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
-import { checkRun, judgedRun } from '../verdict/check-run.ts';
-import type { RunRecord } from '../verdict/checks/check.ts';
-import { faultProblems } from '../verdict/fault-problems.ts';
-import { hiddenReadProblems } from '../verdict/notes/client-bugs.ts';
-import { raftFindingsOf } from '../verdict/raft/raft-findings.ts';
-import { withoutTimings } from '../verdict/without-timings.ts';
+import { checkRun } from '../verdict/check-run.ts';
+import { raftFindingsOf } from '../verdict/checks/raft/raft-findings.ts';
+import type { RunRecord } from '../verdict/outcomes/check.ts';
+import { faultProblems } from '../verdict/record/fault-problems.ts';
+import { judgedRun } from '../verdict/record/judged-run.ts';
 import { type ControlRunner, makeControlRun, needsControl } from './control-run.ts';
 import { finishRun } from './finish-run.ts';
+import { hiddenReadProblems } from './state/client-bugs.ts';
 import type { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
+import { withoutTimings } from './without-timings.ts';
 
 /** Beside one for each op. A search polls its budget every few milliseconds. */
 const simulatedCheckPolls = 1_000;

@@ -9,7 +9,7 @@ import { maskTexts } from '../core/secrets/known-secrets.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { raftEvidenceOf } from '../run-directory/raft/raft-evidence.ts';
 import { conclude } from '../verdict/conclude.ts';
-import type { Verdict } from '../verdict/ending.ts';
+import type { Verdict } from '../verdict/headline/ending.ts';
 import { overload, overloadNote, stallNote } from './state/overload-note.ts';
 import { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { History } from '../../checkers/history/history.ts';
 import { matchingLines } from '../facts/node-logs.ts';
-import { judgedRun } from '../verdict/check-run.ts';
-import { checkLogs } from '../verdict/checks/judge-logs.ts';
-import { sorted } from '../verdict/checks/outcome.fixture.ts';
+import { checkLogs } from '../verdict/checks/crashes/logs.ts';
+import { sorted } from '../verdict/outcomes/outcome.fixture.ts';
+import { judgedRun } from '../verdict/record/judged-run.ts';
 import { findForbiddenLines } from './forbidden-lines.ts';
 
 it('finds lines that must never be logged, with the lines around them', async () => {

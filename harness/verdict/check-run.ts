@@ -6,13 +6,11 @@ import { withConsistency } from '../../checkers/consistency/with-consistency.ts'
 import type { History } from '../../checkers/history/history.ts';
 import type { System } from '../core/system.ts';
 import { forbiddenPatterns } from '../core/system-roles.ts';
-import type { JudgedPlan, RecordedFacts } from '../facts/recorded-facts.ts';
-import type { RunRecord } from './checks/check.ts';
 import { checks } from './checks/checks.ts';
-import { combine, resultOfAll } from './checks/outcome.ts';
-import type { JudgedRun } from './excuses/excuse.ts';
-import { invariants } from './status/invariant-checker.ts';
-import { Timeline } from './timeline.ts';
+import { invariants } from './names/signatures.ts';
+import type { RunRecord } from './outcomes/check.ts';
+import { combine, resultOfAll } from './outcomes/outcome.ts';
+import { Timeline } from './record/timeline.ts';
 
 /** The checks that a run of this system must pass, besides the workload's own, which `faultline check` may replace. */
 export function checkGoals(system: System, nodes: readonly string[]): readonly Goal[] {
@@ -22,16 +20,6 @@ export function checkGoals(system: System, nodes: readonly string[]): readonly G
     ...(system.status ? [invariants] : []),
   ];
   return names.map((name) => ({ kind: 'check', name }));
-}
-
-/** What the table of excuses looks at. A running test passes what it has recorded so far. */
-export function judgedRun(
-  plan: JudgedPlan,
-  history: History,
-  facts: RecordedFacts,
-  isPartial: boolean,
-): JudgedRun {
-  return { ...facts, plan, isPartial, timeline: new Timeline(history, plan, facts.exits) };
 }
 
 export async function checkRun(history: History, record: RunRecord, budget: Budget): Promise<CheckResult> {

@@ -3,7 +3,7 @@ import type { Validity } from '../../checkers/checker.ts';
 import { exitCodeOf, worstExitCode } from '../core/exit-codes.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
 import { conclude } from './conclude.ts';
-import type { Ending } from './ending.ts';
+import type { Ending } from './headline/ending.ts';
 
 const ending = (validity: Validity, changes: Partial<Ending> = {}): Ending => ({
   result: { validity, summary: `the checker says ${validity}` },

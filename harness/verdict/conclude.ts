@@ -10,14 +10,14 @@ import { reworded } from '../../checkers/wording.ts';
 import type { VerdictSentence } from '../api/run.ts';
 import { defined } from '../core/defined.ts';
 import { faultsText } from '../facts/version-pair.ts';
-import { nodesCheck } from './checks/recovery.ts';
-import type { Ending, Verdict } from './ending.ts';
-import { evictionAdvice } from './notes/added-keys-advice.ts';
-import { adviceFor, assumptionAdvice } from './notes/advice.ts';
-import { runChecklist } from './run-checklist.ts';
-import { testedSystem } from './tested-system.ts';
-import { validClaim } from './valid-claim.ts';
-import { verdictSentence } from './verdict-sentence.ts';
+import { adviceFor, assumptionAdvice } from './headline/advice.ts';
+import type { Ending, Verdict } from './headline/ending.ts';
+import { runChecklist } from './headline/run-checklist.ts';
+import { testedSystem } from './headline/tested-system.ts';
+import { validClaim } from './headline/valid-claim.ts';
+import { verdictSentence } from './headline/verdict-sentence.ts';
+import { nodesCheck } from './names/signatures.ts';
+import { evictionAdvice } from './record/added-keys-advice.ts';
 
 export function conclude(ending: Ending): Verdict {
   const checklist = runChecklist(ending);

@@ -3,13 +3,13 @@
 import { type Conclusion, conclusionOf } from '../../../checkers/checklist.ts';
 import { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
+import { isOnChecklist } from '../../../checkers/items.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
 import type { JudgedPlan, RecordedFacts } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
-import { judgedRun } from '../../verdict/check-run.ts';
-import { judgeRecovery } from '../../verdict/checks/recovery.ts';
-import { unseenFollowers } from '../../verdict/checks/unseen-followers.ts';
-import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
+import { judgeRecovery } from '../../verdict/checks/recovery/judge-failures.ts';
+import { unseenFollowers } from '../../verdict/checks/recovery/unseen-followers.ts';
+import { type JudgedRun, judgedRun } from '../../verdict/record/judged-run.ts';
 import { faultAt, finalAt, healAt } from './followers.ts';
 
 export interface Ending {
@@ -52,5 +52,8 @@ export function runOf(events: readonly Event[], facts: Partial<RecordedFacts> = 
 }
 
 export function conclude(run: JudgedRun): Conclusion {
-  return conclusionOf([...(judgeRecovery(run).nodes?.items ?? []), ...unseenFollowers(run)]);
+  return conclusionOf([
+    ...(judgeRecovery(run).nodes?.items.filter(isOnChecklist) ?? []),
+    ...unseenFollowers(run),
+  ]);
 }

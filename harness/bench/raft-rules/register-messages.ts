@@ -7,8 +7,8 @@ import type { Message } from '../../../cluster/built-in/raft/messages.ts';
 import type { World } from '../../../cluster/built-in/simulator/world/world.ts';
 import { runTrial } from '../../campaigns/fuzz/register/trial/run-trial.ts';
 import type { Trial } from '../../campaigns/fuzz/register/trial/trial.ts';
-import { judgedRun } from '../../verdict/check-run.ts';
-import { circumstancesOf } from '../../verdict/raft/circumstances.ts';
+import { circumstancesOf } from '../../verdict/checks/raft/circumstances.ts';
+import { judgedRun } from '../../verdict/record/judged-run.ts';
 
 export interface Comparison extends RaftFindings {
   /** The invariant that the register's simulator found broken. */

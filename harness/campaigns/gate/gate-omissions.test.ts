@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { unchecked } from '../../../checkers/unchecked-item.ts';
-import { sorted } from '../../verdict/checks/outcome.fixture.ts';
-import { checkSettings } from '../../verdict/notes/unused-settings.ts';
+import { checkSettings } from '../../verdict/checks/adapter/settings.ts';
+import { sorted } from '../../verdict/outcomes/outcome.fixture.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from '../fuzz/campaign.fixture.ts';
 import { missedOpeningShape } from '../fuzz/missed-opening.ts';
 import { campaignDocument } from '../fuzz/reports/campaign-document.ts';

@@ -7,7 +7,7 @@ import { scriptedRun } from '../../../reports/testdata/scripted-run.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
 import { noEvidence } from '../../run-directory/explanation.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { crashChecker } from '../../verdict/checks/crash-checker.fixture.ts';
+import { crashChecker } from '../../verdict/checks/crashes/crash-checker.fixture.ts';
 import { focused, mainViolation } from '../runner/main-violation.ts';
 import { violationsIn } from '../runner/run-violation.ts';
 import { withLogEvidence } from './evidence/log-evidence.ts';

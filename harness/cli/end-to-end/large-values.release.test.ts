@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { overflow } from '../../core/traffic-tap.ts';
-import type { Verdict } from '../../verdict/ending.ts';
+import type { Verdict } from '../../verdict/headline/ending.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 import { type WarmWorkplace, warmWorkplace } from './warm-simulator.fixture.ts';
 

@@ -3,7 +3,7 @@ import { History } from '../../../checkers/history/history.ts';
 import { systemDefaults } from '../../core/system-defaults.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import type { Supervisor } from '../../nemesis/process/restart-crashed.ts';
-import { judgedRun } from '../../verdict/check-run.ts';
+import { judgedRun } from '../../verdict/record/judged-run.ts';
 import type { RunState } from '../state/run-state.ts';
 import type { TestPlan } from '../state/test-plan.ts';
 import { ExitWatch } from './exit-watch.ts';

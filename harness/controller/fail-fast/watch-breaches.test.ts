@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { type Cluster, cluster } from '../../../checkers/raft/cluster.fixture.ts';
 import { faultBands } from '../../nemesis/registry.ts';
-import { scriptedRun } from '../../verdict/scripted-run.fixture.ts';
+import { scriptedRun } from '../../verdict/record/scripted-run.fixture.ts';
 import { BreachWatch } from './watch-breaches.ts';
 
 const read = { process: 0, f: 'read' };

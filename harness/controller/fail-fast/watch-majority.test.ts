@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { HistoryBuilder } from '../../../checkers/history/history.ts';
 import { faultBands } from '../../nemesis/registry.ts';
-import { judgedRun } from '../../verdict/check-run.ts';
-import { judgeMajority } from '../../verdict/checks/judge-majority.ts';
-import { kill, nodes, type Step, scriptedRun } from '../../verdict/scripted-run.fixture.ts';
-import { majorityCheck, majoritySignature } from '../../verdict/signatures.ts';
+import { judgeMajority } from '../../verdict/checks/majority/majority.ts';
+import { majorityCheck, majoritySignature } from '../../verdict/names/signatures.ts';
+import { judgedRun } from '../../verdict/record/judged-run.ts';
+import { kill, nodes, type Step, scriptedRun } from '../../verdict/record/scripted-run.fixture.ts';
 import { MajorityWatch } from './watch-majority.ts';
 
 const declared = {

@@ -3,16 +3,16 @@
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { settledReadStall } from '../../verdict/checks/judge-idle-reads.ts';
-import { minTimeoutMs, settledOutage } from '../../verdict/checks/judge-majority.ts';
-import type { JudgedRun } from '../../verdict/excuses/excuse.ts';
+import { settledReadStall } from '../../verdict/checks/majority/idle-reads.ts';
+import { minTimeoutMs, settledOutage } from '../../verdict/checks/majority/majority.ts';
 import {
   idleReadsCheck,
   idleReadsSignature,
   isKnownViolation,
   majorityCheck,
   majoritySignature,
-} from '../../verdict/signatures.ts';
+} from '../../verdict/names/signatures.ts';
+import type { JudgedRun } from '../../verdict/record/judged-run.ts';
 
 /** Each look reads the whole history, so a long run looks less often. */
 const intervalShare = 1 / 10;

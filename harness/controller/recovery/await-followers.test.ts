@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { type RaftEvent, type RaftMessage, reachedLimit } from '../../../checkers/raft/events.ts';
 import type { StatusSample } from '../../facts/status-lines.ts';
-import { Timeline } from '../../verdict/timeline.ts';
+import { Timeline } from '../../verdict/record/timeline.ts';
 import { awaitFollowers, type Followers } from './await-followers.ts';
 import { positionsInMessages, positionsInStatus } from './positions.ts';
 

@@ -15,7 +15,7 @@ import type { Node } from '../../core/environment.ts';
 import type { System } from '../../core/system.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
 import { planTest } from '../../plan/plan-test.ts';
-import { runChecklist } from '../../verdict/run-checklist.ts';
+import { runChecklist } from '../../verdict/headline/run-checklist.ts';
 import { runTest } from '../run-test.ts';
 
 /** The built-in register, which refuses some calls for `outageMs` once a node has restarted. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
 import { History } from '../../../checkers/history/history.ts';
 import type { Membership } from '../../core/system.ts';
-import { invariantChecker } from '../../verdict/status/invariant-checker.ts';
+import { invariantChecker } from '../../verdict/checks/status/invariant-checker.ts';
 import type { Details } from '../outcomes.ts';
 import { makeFault } from '../registry.ts';
 import { type ContextOverrides, FakeCluster, never } from '../testdata/fake-cluster.ts';

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { sizesClause } from '../../facts/large-values/large-calls.ts';
 import { isLargeKey, valueBytesOf } from '../../facts/large-values/large-keys.ts';
-import { judgedRun } from '../../verdict/check-run.ts';
-import { checkLargeValues } from '../../verdict/checks/judge-large-values.ts';
-import { sorted } from '../../verdict/checks/outcome.fixture.ts';
-import { nothingToSay } from '../../verdict/checks/outcome.ts';
+import { checkLargeValues } from '../../verdict/checks/coverage/large-values.ts';
+import { sorted } from '../../verdict/outcomes/outcome.fixture.ts';
+import { nothingToSay } from '../../verdict/outcomes/outcome.ts';
+import { judgedRun } from '../../verdict/record/judged-run.ts';
 import { historyUnder, planWith } from './planned-calls.fixture.ts';
 
 const largeValueBytes = 409_600;

@@ -1,32 +1,32 @@
 // The checks of every run, in the order in which reports list them. A check sees what those before it have said.
 
-import { checkIdleNodes } from '../notes/idle-nodes.ts';
-import { checkLeaderChange } from '../notes/leader-note.ts';
-import { checkReplication } from '../notes/replication-gaps.ts';
-import { checkSettings } from '../notes/unused-settings.ts';
-import { checkRaftRules } from '../raft/judge-raft.ts';
-import { checkStaleTerms } from '../raft/stale-terms.ts';
-import { checkAbsentKeys } from './absent-keys.ts';
-import { checkAim } from './aim.ts';
-import type { Check } from './check.ts';
-import { checkRecovery } from './check-recovery.ts';
+import type { Check } from '../outcomes/check.ts';
+import { checkAbsentKeys } from './adapter/absent-keys.ts';
+import { checkSettings } from './adapter/settings.ts';
+import { checkControl } from './control/control.ts';
 import { checkCosts } from './costs.ts';
-import { checkCoverage, checkStats } from './coverage.ts';
-import { checkCrashes } from './crashes.ts';
-import { checkExceptions } from './exceptions.ts';
-import { checkControl } from './judge-control.ts';
-import { checkFailover } from './judge-failover.ts';
-import { checkIdleReads } from './judge-idle-reads.ts';
-import { checkLargeValues } from './judge-large-values.ts';
-import { checkLogs } from './judge-logs.ts';
-import { checkMajority } from './judge-majority.ts';
-import { checkReadable } from './judge-unreadable.ts';
-import { checkAssertions } from './logged-assertions.ts';
-import { checkAdditions } from './refused-additions.ts';
+import { checkAdditions } from './coverage/additions.ts';
+import { checkAim } from './coverage/aim.ts';
+import { checkCoverage, checkStats } from './coverage/coverage.ts';
+import { checkFailover } from './coverage/failover.ts';
+import { checkIdleNodes } from './coverage/idle-nodes.ts';
+import { checkLargeValues } from './coverage/large-values.ts';
+import { checkLeaderChange } from './coverage/leader-change.ts';
+import { checkReplication } from './coverage/replication.ts';
+import { checkAssertions } from './crashes/assertions.ts';
+import { checkCrashes } from './crashes/crashes.ts';
+import { checkExceptions } from './crashes/exceptions.ts';
+import { checkLogs } from './crashes/logs.ts';
+import { checkShutdowns } from './crashes/shutdowns.ts';
+import { checkIdleReads } from './majority/idle-reads.ts';
+import { checkMajority } from './majority/majority.ts';
+import { checkRaftRules } from './raft/raft-rules.ts';
+import { checkStaleTerms } from './raft/stale-terms.ts';
+import { checkRecovery } from './recovery/recovery.ts';
+import { checkReadable } from './recovery/unreadable.ts';
 import { checkReported } from './reported.ts';
-import { checkShutdowns } from './shutdowns.ts';
-import { checkStatus } from './status.ts';
-import { checkWorkload } from './workload.ts';
+import { checkStatus } from './status/status.ts';
+import { checkWorkload } from './workload/workload.ts';
 
 export const checks: readonly Check[] = [
   checkWorkload,

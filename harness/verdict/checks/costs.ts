@@ -9,10 +9,10 @@ import { quantiles } from '../../../checkers/quantiles.ts';
 import type { CostLimits } from '../../api/run.ts';
 import { defined } from '../../core/defined.ts';
 import type { MessageCount } from '../../core/environment.ts';
-import { quotaAdvice } from '../notes/added-keys-advice.ts';
-import type { CheckedRun } from './check.ts';
-import { countedCalls } from './counted-calls.ts';
-import { asOneCheck, nothingToSay, type Outcome } from './outcome.ts';
+import type { CheckedRun } from '../outcomes/check.ts';
+import { asOneCheck, nothingToSay, type Outcome } from '../outcomes/outcome.ts';
+import { quotaAdvice } from '../record/added-keys-advice.ts';
+import { countedCalls } from '../record/counted-calls.ts';
 
 interface Costed {
   readonly faults: readonly FaultBandLike[];

@@ -2,8 +2,8 @@
 
 import { noEvidence } from '../../../checkers/item-evidence.ts';
 import type { BrokenCheck } from '../../facts/recorded-facts.ts';
-import type { CheckedRun } from './check.ts';
-import { asOneCheck, combine, type Outcome } from './outcome.ts';
+import type { CheckedRun } from '../outcomes/check.ts';
+import { asOneCheck, combine, type Outcome } from '../outcomes/outcome.ts';
 
 export function checkReported({ brokenChecks = [] }: CheckedRun): Outcome {
   return combine(...[...Map.groupBy(brokenChecks, ({ check }) => check)].map(outcomeOf));

@@ -1,7 +1,8 @@
 // The rows of the table of excuses for a failure that only the end of a run shows. There is one for each answer of the control run.
 
 import { askControl, type ControlAnswer } from '../laps/control.ts';
-import type { EndFailure, Excuse, Rule } from './excuse.ts';
+import type { EndFailure } from '../laps/end-failure.ts';
+import type { Excuse, Rule } from './excuse.ts';
 
 function ifControlIs(answer: ControlAnswer['answer']): Rule<EndFailure> {
   return (failure, run) => {

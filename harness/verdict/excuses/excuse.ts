@@ -1,20 +1,11 @@
 // What a row of the table of excuses is, and the events that rows look at.
 
-import type { Wait } from '../../../checkers/actions/doubts.ts';
 import type { Step } from '../../../checkers/actions/steps.ts';
 import type { RemarkLevel } from '../../../checkers/remark.ts';
 import type { NodeName } from '../../core/environment.ts';
-import type { ExitCondition, JudgedPlan, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
-import type { Loss } from '../laps/lost-services.ts';
-import type { Slowdown } from '../laps/slowdowns.ts';
-import type { Timeline } from '../timeline.ts';
-
-export interface JudgedRun extends RecordedFacts {
-  readonly plan: JudgedPlan;
-  readonly timeline: Timeline;
-  /** The run has not reached its planned end. */
-  readonly isPartial: boolean;
-}
+import type { ExitCondition, RecordedExit } from '../../facts/recorded-facts.ts';
+import type { EndFailure } from '../laps/end-failure.ts';
+import type { JudgedRun } from '../record/judged-run.ts';
 
 /** Nodes that do not serve after the last heal. Without nodes, it is a missed deadline of a system that does serve. */
 export interface Outage {
@@ -38,20 +29,6 @@ export interface OpenCall {
   readonly disturbance?: string | undefined;
   /** A later call of the step passed on the same node. */
   readonly passedLater?: boolean;
-}
-
-/** Something that is wrong at the end of a run, and that its load or its length may explain. */
-export interface EndFailure extends Pick<Loss, 'rise'> {
-  /** `errors`: some calls fail, or a property no longer completes. In an `outage`, unlike a `hang`, all calls get replies. */
-  readonly kind: 'errors' | 'stale' | 'slow' | 'outage' | 'hang' | 'deadline';
-  readonly signature: string;
-  /** The share of the writes that a node lacks. */
-  readonly share?: number | undefined;
-  /** It is in the laps after the quiet time. */
-  readonly isLate?: boolean | undefined;
-  readonly slowdown?: Slowdown | undefined;
-  /** For a deadline. */
-  readonly wait?: Wait | undefined;
 }
 
 /** Returns why the event is excused, as a clause that fits after "because". */
@@ -85,13 +62,4 @@ export interface Ruling extends Required<Pick<Excuse, 'id' | 'level' | 'effect'>
 
 export function has(event: Pick<Outage, 'conditions'>, ...wanted: readonly ExitCondition[]): boolean {
   return wanted.some((each) => event.conditions?.includes(each));
-}
-
-export function roleOf(node: string, { plan }: JudgedRun): string {
-  return plan.roles?.find((role) => role.nodes.includes(node))?.name ?? 'a node';
-}
-
-/** The nodes, and those that they use. */
-export function withUsed(nodes: readonly NodeName[], { usedNodes, plan }: JudgedRun): readonly NodeName[] {
-  return nodes.flatMap((node) => [node, ...(usedNodes?.[node] ?? plan.nodes)]);
 }

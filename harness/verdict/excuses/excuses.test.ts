@@ -3,11 +3,11 @@ import { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { JudgedPlan, NodeReturn, RecordedExit, RecordedFacts } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
-import { judgedRun } from '../check-run.ts';
-import { checkCrashes } from '../checks/crashes.ts';
-import { sorted } from '../checks/outcome.fixture.ts';
-import { judgeRecovery } from '../checks/recovery.ts';
-import { checkShutdowns } from '../checks/shutdowns.ts';
+import { checkCrashes } from '../checks/crashes/crashes.ts';
+import { checkShutdowns } from '../checks/crashes/shutdowns.ts';
+import { judgeRecovery } from '../checks/recovery/judge-failures.ts';
+import { sorted } from '../outcomes/outcome.fixture.ts';
+import { judgedRun } from '../record/judged-run.ts';
 import { excuseExit, excuseOpenCall, excuseOutage } from './excuses.ts';
 
 type Call = readonly [seconds: number, f: string, evidence: Json];

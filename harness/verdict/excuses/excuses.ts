@@ -2,8 +2,9 @@
 
 import { exitKind } from '../../core/crash-logs/exit-kind.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
+import type { JudgedRun } from '../record/judged-run.ts';
 import { endExcuses } from './end-excuses.ts';
-import type { Excuse, JudgedRun, Rule, Ruling } from './excuse.ts';
+import type { Excuse, Rule, Ruling } from './excuse.ts';
 import { exitExcuses } from './exit-excuses.ts';
 import { openCallExcuses } from './open-call-excuses.ts';
 import { outageExcuses } from './outage-excuses.ts';

@@ -3,7 +3,7 @@ import { History, type NewOp } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { JudgedPlan, NodeReturn, RecordedExit } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
-import { judgedRun } from '../check-run.ts';
+import { judgedRun } from '../record/judged-run.ts';
 import { excuseOutage } from './excuses.ts';
 
 const nodes = ['n1', 'n2', 'n3'];

@@ -2,7 +2,7 @@
 
 import type { NodeName } from '../../core/environment.ts';
 import type { NodeReturn } from '../../facts/recorded-facts.ts';
-import type { JudgedRun } from './excuse.ts';
+import type { JudgedRun } from '../record/judged-run.ts';
 
 /**
  * The nodes whose damage is no excuse for an outage of `others`. They are a minority of their role, and the system cannot be waiting

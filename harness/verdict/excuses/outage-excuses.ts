@@ -5,7 +5,8 @@ import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { failingDiskFaults } from '../../facts/disk-faults.ts';
-import { type Excuse, type JudgedRun, type Outage, withUsed } from './excuse.ts';
+import { type JudgedRun, withUsed } from '../record/judged-run.ts';
+import { type Excuse, type Outage } from './excuse.ts';
 import { dispensableNodes } from './intact-majority.ts';
 
 const diskFaultNames = failingDiskFaults.map((name) => `\`${name}\``).join(', ');

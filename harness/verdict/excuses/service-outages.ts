@@ -2,8 +2,8 @@
 
 import { hasGivenUp } from '../../core/crash-logs/exit-kind.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
-import type { Disruption } from '../timeline.ts';
-import type { JudgedRun } from './excuse.ts';
+import type { JudgedRun } from '../record/judged-run.ts';
+import type { Disruption } from '../record/timeline.ts';
 
 /** A service that has just come back, or has just got its links back, may refuse calls for a moment longer. */
 export const graceSeconds = 5;

@@ -4,8 +4,8 @@ import { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { servedTallyOf } from '../../facts/tally.ts';
-import { judgedRun } from '../check-run.ts';
-import { errorKind } from './call-errors.ts';
+import { errorKind } from '../record/call-errors.ts';
+import { judgedRun } from '../record/judged-run.ts';
 import { compareRise } from './control.ts';
 import { isStalled } from './is-stalled.ts';
 import {

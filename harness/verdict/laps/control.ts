@@ -2,11 +2,12 @@
 
 import type { Control } from '../../facts/recorded-facts.ts';
 import { shareOf, type Tally } from '../../facts/tally.ts';
-import { isFarMore } from '../checks/stale-replicas.ts';
-import type { EndFailure, JudgedRun } from '../excuses/excuse.ts';
-import { quotaAdvice } from '../notes/added-keys-advice.ts';
-import { sharesNoWrite } from '../notes/replication-gaps.ts';
+import { quotaAdvice } from '../record/added-keys-advice.ts';
+import type { JudgedRun } from '../record/judged-run.ts';
+import { sharesNoWrite } from '../record/shared-writes.ts';
+import { isFarMore } from '../record/stale-replicas.ts';
 import { type Rise, sampleCalls } from './compare-laps.ts';
+import type { EndFailure } from './end-failure.ts';
 import { provenErrors, suspectErrors } from './errors.ts';
 import { isFarSlower } from './slowdowns.ts';
 

@@ -1,8 +1,8 @@
 // A test without laps still gets closing ones if its store has not recovered, since they are its wait for that.
 
-import type { JudgedRun } from '../excuses/excuse.ts';
-import { isAnswer } from './call-errors.ts';
-import { callsBetween } from './ended-calls.ts';
+import { isAnswer } from '../record/call-errors.ts';
+import { callsBetween } from '../record/ended-calls.ts';
+import type { JudgedRun } from '../record/judged-run.ts';
 import { pendingSince } from './pending.ts';
 
 type Run = Pick<JudgedRun, 'plan' | 'timeline'>;

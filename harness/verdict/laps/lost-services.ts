@@ -4,11 +4,11 @@ import type { LostService } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import { type Service, serviceKey, shareOf, type Tally } from '../../facts/tally.ts';
-import type { Lap } from '../timeline.ts';
-import { errorKind, errorOf, isRefusal, isTimeout } from './call-errors.ts';
+import { errorKind, errorOf, isRefusal, isTimeout } from '../record/call-errors.ts';
+import type { Ended } from '../record/ended-calls.ts';
+import type { Lap } from '../record/timeline.ts';
 import type { Rise, Shortfall } from './compare-laps.ts';
 import { hasRisen } from './compare-shares.ts';
-import type { Ended } from './ended-calls.ts';
 import type { ReadCall } from './read-laps.ts';
 
 /** A service that fails in part has a `rise`. */

@@ -3,11 +3,11 @@
 import { actions } from '../../../checkers/actions/steps.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { serviceKey } from '../../facts/tally.ts';
-import type { JudgedRun } from '../excuses/excuse.ts';
-import type { Lap } from '../timeline.ts';
-import { isAnswer } from './call-errors.ts';
+import { isAnswer } from '../record/call-errors.ts';
+import { type Ended, serviceOf, writesAmong } from '../record/ended-calls.ts';
+import type { JudgedRun } from '../record/judged-run.ts';
+import type { Lap } from '../record/timeline.ts';
 import { laterHalf, shortfallOf } from './compare-laps.ts';
-import { type Ended, serviceOf, writesAmong } from './ended-calls.ts';
 import { isDeclined, type Loss, lossesOf } from './lost-services.ts';
 import { baselineOf, countedCallsOf, healedCalls, type ReadCall } from './read-laps.ts';
 import { type Slowdown, slowdownsOf } from './slowdowns.ts';

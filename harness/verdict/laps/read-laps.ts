@@ -3,10 +3,10 @@
 import { clientNodes } from '../../core/roles.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import type { CountedCall } from '../../facts/tally.ts';
-import type { Lap, Timeline } from '../timeline.ts';
-import { findAbsentKeyErrors } from './absent-key-errors.ts';
-import { errorKind, isAnswer, isOutage, isTimeout } from './call-errors.ts';
-import { callsBetween, type Ended, kindOfCall } from './ended-calls.ts';
+import { findAbsentKeyErrors } from '../record/absent-key-errors.ts';
+import { errorKind, isAnswer, isOutage, isTimeout } from '../record/call-errors.ts';
+import { callsBetween, type Ended, kindOfCall } from '../record/ended-calls.ts';
+import type { Lap, Timeline } from '../record/timeline.ts';
 
 export type ReadCall = CountedCall & { readonly op: Ended };
 

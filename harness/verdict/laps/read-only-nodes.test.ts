@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import { faultBands } from '../../nemesis/registry.ts';
-import { judgedRun } from '../check-run.ts';
+import { judgedRun } from '../record/judged-run.ts';
 import { readOnlyNodes } from './read-only-nodes.ts';
 
 type Events = readonly Omit<NewOp, 'time'>[];

@@ -2,9 +2,9 @@
 
 import type { NodeName } from '../../core/environment.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
-import type { Lap, Timeline } from '../timeline.ts';
-import { errorKind, isAnswer, isReply } from './call-errors.ts';
-import { callsBetween, type Ended, writesAmong } from './ended-calls.ts';
+import { errorKind, isAnswer, isReply } from '../record/call-errors.ts';
+import { callsBetween, type Ended, writesAmong } from '../record/ended-calls.ts';
+import type { Lap, Timeline } from '../record/timeline.ts';
 import { baselineOf } from './read-laps.ts';
 
 /** The heals of the other disk faults restart their nodes anyway. A node that may lose its state in a restart is left alone. */

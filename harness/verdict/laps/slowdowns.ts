@@ -2,8 +2,8 @@
 
 import { quantiles } from '../../../checkers/quantiles.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { isAnswer } from './call-errors.ts';
-import { type Ended, kindOfCall } from './ended-calls.ts';
+import { isAnswer } from '../record/call-errors.ts';
+import { type Ended, kindOfCall } from '../record/ended-calls.ts';
 import type { ReadCall } from './read-laps.ts';
 
 /** A new leader or a cold cache may cost this much. */

@@ -1,15 +1,15 @@
 // The term, commit index and applied index that each node reported, over time and with the faults.
 
 import type { StatusSample } from '../../../harness/facts/status-lines.ts';
-import { findDetails } from '../../../harness/verdict/check-details.ts';
-import { invariants } from '../../../harness/verdict/status/invariant-checker.ts';
 import {
   type BrokenInvariant,
   type Counter,
   counterNames,
   counters,
   isLeader,
-} from '../../../harness/verdict/status/invariants.ts';
+} from '../../../harness/verdict/checks/status/invariants.ts';
+import { findDetails } from '../../../harness/verdict/headline/check-details.ts';
+import { invariants } from '../../../harness/verdict/names/signatures.ts';
 import { asSentence } from '../../model/violation/describe-violation.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose } from '../escape.ts';

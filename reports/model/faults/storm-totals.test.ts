@@ -4,7 +4,7 @@ import { assert, expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
 import { coverage } from '../../../checkers/coverage/coverage.ts';
 import { extentOf, extentText } from '../../../checkers/coverage/extent.ts';
-import { validClaim } from '../../../harness/verdict/valid-claim.ts';
+import { validClaim } from '../../../harness/verdict/headline/valid-claim.ts';
 import { RunView } from '../../html/run-view.ts';
 import { banner } from '../../html/sections/banner.ts';
 import { kill, scriptedRun } from '../../testdata/scripted-run.ts';

@@ -7,9 +7,9 @@ import {
   readTraffic,
 } from '../../../harness/controller/observers/raft/traffic.fixture.ts';
 import { raftEvidenceOf } from '../../../harness/run-directory/raft/raft-evidence.ts';
-import type { JudgedRun } from '../../../harness/verdict/excuses/excuse.ts';
-import { judgeRaft } from '../../../harness/verdict/raft/judge-raft.ts';
-import { raftCheck } from '../../../harness/verdict/signatures.ts';
+import { judgeRaft } from '../../../harness/verdict/checks/raft/raft-rules.ts';
+import { raftCheck } from '../../../harness/verdict/names/signatures.ts';
+import type { JudgedRun } from '../../../harness/verdict/record/judged-run.ts';
 import { validRun } from '../../testdata/synthetic-run.ts';
 import { verdictText } from './verdict-text.ts';
 

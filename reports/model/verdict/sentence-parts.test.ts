@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { reasonInSentence } from '../../../harness/stored/verdict-sentence.ts';
-import { verdictSentence } from '../../../harness/verdict/verdict-sentence.ts';
+import { verdictSentence } from '../../../harness/verdict/headline/verdict-sentence.ts';
 import { type SentenceParts, sentenceParts } from './sentence-parts.ts';
 
 const joined = ({ word, claim, joint, story, circumstances }: SentenceParts): string =>

@@ -2,7 +2,7 @@
 
 import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
 import { type Situation, situations } from '../../../../checkers/raft/situations.ts';
-import { failoverGoal } from '../../../verdict/checks/judge-failover.ts';
+import { failoverGoal } from '../../../verdict/names/goals.ts';
 import {
   featuresCheck,
   idleReadsCheck,
@@ -10,7 +10,7 @@ import {
   raftCheck,
   shutdownCheck,
   unreadableCheck,
-} from '../../../verdict/signatures.ts';
+} from '../../../verdict/names/signatures.ts';
 import type { Campaign } from '../campaign.ts';
 
 const checkNames = new Map([

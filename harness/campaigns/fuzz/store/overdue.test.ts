@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
-import { isolate, nodes, type Step, scriptedRun } from '../../../verdict/scripted-run.fixture.ts';
+import { isolate, nodes, type Step, scriptedRun } from '../../../verdict/record/scripted-run.fixture.ts';
 import { isLongOverdue, isOverdue, isStuckSince, longStallMs } from './overdue.ts';
 import { trialChecklist } from './trial-coverage.ts';
 

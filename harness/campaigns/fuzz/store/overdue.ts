@@ -4,10 +4,10 @@ import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { JudgedPlan } from '../../../facts/recorded-facts.ts';
-import { judgedRun } from '../../../verdict/check-run.ts';
-import { healthyPeriods } from '../../../verdict/checks/healthy-periods.ts';
-import { isAnswer, isReply } from '../../../verdict/laps/laps.ts';
-import { Timeline } from '../../../verdict/timeline.ts';
+import { isAnswer, isReply } from '../../../verdict/record/call-errors.ts';
+import { healthyPeriods } from '../../../verdict/record/healthy-periods.ts';
+import { judgedRun } from '../../../verdict/record/judged-run.ts';
+import { Timeline } from '../../../verdict/record/timeline.ts';
 
 interface Recorded {
   readonly history: History;

@@ -3,7 +3,7 @@ import type { CheckResult } from '../../../../checkers/checker.ts';
 import { type Checklist, notShown } from '../../../../checkers/checklist.ts';
 import type { StatusLine } from '../../../facts/status-lines.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
-import { raftCheck } from '../../../verdict/signatures.ts';
+import { raftCheck } from '../../../verdict/names/signatures.ts';
 import { campaignOf, validTrial } from '../campaign.fixture.ts';
 import { drawTest } from './draw-test.ts';
 import type { OpeningSearch } from './opening/aims.ts';

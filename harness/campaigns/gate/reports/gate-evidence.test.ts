@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { met, notShown, violated } from '../../../../checkers/checklist.ts';
 import { unchecked } from '../../../../checkers/unchecked-item.ts';
-import { failoverGoal } from '../../../verdict/checks/judge-failover.ts';
+import { failoverGoal } from '../../../verdict/names/goals.ts';
 import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
 import { campaignPage } from '../../fuzz/reports/formats.fixture.ts';
 import { concludeGate } from '../conclude-gate.ts';
