@@ -8,7 +8,7 @@ import type { Answers } from '../../checkers/readings/questions.ts';
 import type { ConsistencyChecker, ObjectChecker } from '../../checkers/registry.ts';
 import { defined } from '../core/defined.ts';
 import type { RequiredLevel } from '../plan/checks/require-level.ts';
-import type { Repetition } from '../verdict/headline/ending.ts';
+import type { Repetition } from '../verdict/conclude.ts';
 
 export interface CheckFileOptions {
   /** The name of a model, or a JavaScript file with one. */

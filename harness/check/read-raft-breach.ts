@@ -5,8 +5,8 @@ import { isHeldToRaft } from '../facts/raft-roles.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { readRaftRecording } from '../run-directory/raft/recording-file.ts';
 import type { WatchedNodes } from '../run-directory/watched-nodes.ts';
-import { raftCheck } from '../verdict/names/signatures.ts';
-import { listPowerLosses } from '../verdict/record/power-damage.ts';
+import { listPowerLosses } from '../verdict/details.ts';
+import { raftCheck } from '../verdict/names.ts';
 
 /** Undefined unless the run's result has a breach, as a violation or in a store that does not declare Raft. */
 export async function readRaftBreach(

@@ -4,7 +4,7 @@ import { type Ignored, ignoredClause } from '../../checkers/ignored.ts';
 import { plural } from '../../checkers/plural.ts';
 import { reworded } from '../../checkers/wording.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
-import type { Verdict } from '../verdict/headline/ending.ts';
+import type { Verdict } from '../verdict/conclude.ts';
 
 /** The longest explanation of a short key's violation fits, with its hints. */
 const maxLength = 399;

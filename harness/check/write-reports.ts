@@ -8,7 +8,7 @@ import { writeErrorText } from '../core/full-disk.ts';
 import { settings } from '../plan/settings/settings.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { openRunDirectory, type ReportDirectory } from '../run-directory/run-directory.ts';
-import { controlDirectory } from '../verdict/names/signatures.ts';
+import { controlDirectory } from '../verdict/names.ts';
 import { checkRunDirectory } from './check-run-directory.ts';
 import { readWatchedNodes } from './read-watched-nodes.ts';
 

@@ -11,12 +11,16 @@ import type { Control } from '../facts/recorded-facts.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { readSavedRun } from '../run-directory/read-run.ts';
 import type { RunDirectory } from '../run-directory/run-directory.ts';
-import { wrongResultsOf } from '../verdict/checks/control/control.ts';
-import { controlOf } from '../verdict/checks/control/control-facts.ts';
-import { withoutControl, withoutFaults } from '../verdict/excuses/end-excuses.ts';
-import { pendingAtEnd } from '../verdict/laps/pending.ts';
-import { controlDirectory } from '../verdict/names/signatures.ts';
-import { type JudgedRun, judgedRun } from '../verdict/record/judged-run.ts';
+import {
+  controlOf,
+  type JudgedRun,
+  judgedRun,
+  withoutControl,
+  withoutFaults,
+  wrongResultsOf,
+} from '../verdict/check-run.ts';
+import { pendingAtEnd } from '../verdict/live.ts';
+import { controlDirectory } from '../verdict/names.ts';
 import type { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
 

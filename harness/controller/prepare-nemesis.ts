@@ -26,7 +26,7 @@ import { noRaftMessages, type RaftMessages } from '../nemesis/raft-messages.ts';
 import { faultBands, makeFault } from '../nemesis/registry.ts';
 import { trackReachedNodes } from '../nemesis/roles/reached-roles.ts';
 import { withoutCompleted } from '../nemesis/roles/role-context.ts';
-import { isKnownViolation, majorityCheck, majoritySignature } from '../verdict/names/signatures.ts';
+import { isKnownViolation, majorityCheck, majoritySignature } from '../verdict/names.ts';
 import type { ScheduleOptions } from './phases/schedule-options.ts';
 import type { RunningTest } from './state/running-test.ts';
 import type { TestPlan } from './state/test-plan.ts';

@@ -23,7 +23,7 @@ import { type FaultTargets, splitTargets } from '../nemesis/fault-targets.ts';
 import { canFailOver } from '../nemesis/leaders/may-have-leader.ts';
 import { faultBands, parseFaultNames, withStrikes } from '../nemesis/registry.ts';
 import { checkGoals } from '../verdict/check-run.ts';
-import { nodeGoal } from '../verdict/names/goals.ts';
+import { nodeGoal } from '../verdict/names.ts';
 import { planAdditions, type Test } from './additions/table.ts';
 import { allowing, isRunKind } from './checks/allow-findings.ts';
 import { costLimitsOf } from './checks/cost-limits.ts';

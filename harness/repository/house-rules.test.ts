@@ -114,7 +114,7 @@ describe('house rules', () => {
     ['workloads/x.ts', 'cluster/built-in/system/register-system.ts'],
     ['cluster/built-in/raft/x.ts', 'cluster/built-in/state-machine/register.ts'],
     ['harness/controller/x.ts', 'harness/cli/main.ts'],
-    ['harness/nemesis/x.ts', 'harness/verdict/timeline.ts'],
+    ['harness/nemesis/x.ts', 'harness/verdict/live.ts'],
     ['harness/verdict/x.ts', 'harness/controller/run-test.ts'],
     ['harness/simulator/x.ts', 'harness/environments/local/provider.ts'],
     ['harness/plan/x.ts', 'harness/cli/command-line.ts'],
@@ -149,6 +149,24 @@ describe('house rules', () => {
   it("the controller's directories and its own files do not import each other in cycles", () => {
     const edges = importsBetween(/^harness\/controller\/([^/]+\/|)/);
     expect(edges).toContainEqual(['', 'observers/']);
+    expect(onCycles(edges)).toEqual([]);
+  });
+
+  it("other code imports only the verdict's top files", () => {
+    const outside = production.filter((file) => !/^harness\/(?:verdict|bench)\//.test(file));
+    const imported = outside.flatMap(importsOf).filter((target) => target.startsWith('harness/verdict/'));
+    expect([...new Set(imported.map((target) => relative('harness/verdict', target)))].sort()).toEqual([
+      'check-run.ts',
+      'conclude.ts',
+      'details.ts',
+      'live.ts',
+      'names.ts',
+    ]);
+  });
+
+  it("the verdict's directories and its own files do not import each other in cycles", () => {
+    const edges = importsBetween(/^harness\/verdict\/((?:[^/]+\/)*)/);
+    expect(edges).toContainEqual(['checks/raft/', 'checks/recovery/']);
     expect(onCycles(edges)).toEqual([]);
   });
 

@@ -3,7 +3,7 @@
 
 import type * as api from '../api/run.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
-import type { Verdict } from '../verdict/headline/ending.ts';
+import type { Verdict } from '../verdict/conclude.ts';
 import type { RaftEvidence } from './raft/raft-evidence.ts';
 import type { WatchedNodes } from './watched-nodes.ts';
 

@@ -9,7 +9,7 @@ import type { PlanSummary } from '../facts/plan-summary.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import type { NemesisEvent } from '../run-directory/operation-counts.ts';
 import { simulationDirectory } from '../simulator/commands.ts';
-import { testedSystem } from '../verdict/headline/tested-system.ts';
+import { testedSystem } from '../verdict/conclude.ts';
 import { heartbeat } from './heartbeat.ts';
 import { RunStatus } from './run-status.ts';
 import { quietMs, StartErrors } from './start-errors.ts';

@@ -12,6 +12,14 @@ import type { RunRecord } from './outcomes/check.ts';
 import { combine, resultOfAll } from './outcomes/outcome.ts';
 import { Timeline } from './record/timeline.ts';
 
+export { wrongResultsOf } from './checks/control/control.ts';
+export { controlOf } from './checks/control/control-facts.ts';
+export { raftFindingsOf } from './checks/raft/raft-findings.ts';
+export { withoutControl, withoutFaults } from './excuses/end-excuses.ts';
+export type { RunRecord } from './outcomes/check.ts';
+export { faultProblems } from './record/fault-problems.ts';
+export { type JudgedRun, judgedRun } from './record/judged-run.ts';
+
 /** The checks that a run of this system must pass, besides the workload's own, which `faultline check` may replace. */
 export function checkGoals(system: System, nodes: readonly string[]): readonly Goal[] {
   const names = [

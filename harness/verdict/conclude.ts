@@ -19,6 +19,13 @@ import { verdictSentence } from './headline/verdict-sentence.ts';
 import { nodesCheck } from './names/signatures.ts';
 import { evictionAdvice } from './record/added-keys-advice.ts';
 
+export { announcedAddressAdvice } from './headline/advice.ts';
+export type { Repetition, Verdict } from './headline/ending.ts';
+export { withoutMutantGoal } from './headline/run-checklist.ts';
+export { testedSystem } from './headline/tested-system.ts';
+export { verdictSentence } from './headline/verdict-sentence.ts';
+export { asOneCheck, combine, resultOfAll } from './outcomes/outcome.ts';
+
 export function conclude(ending: Ending): Verdict {
   const checklist = runChecklist(ending);
   const conclusion = conclusionOf(checklist);

@@ -1,7 +1,6 @@
 // The table of excused events on the page of a run.
 
-import { excuses } from '../../harness/verdict/excuses/excuses.ts';
-import { exitExcuses } from '../../harness/verdict/excuses/exit-excuses.ts';
+import { excuses, exitExcuses } from '../../harness/verdict/details.ts';
 import { excuseCells, excuseColumns } from '../model/verdict/excuse-texts.ts';
 import { excusedTitle, type ListedEvent, listedEvents } from '../model/verdict/excused-events.ts';
 import { asSentence, capitalized } from '../model/violation/describe-violation.ts';

@@ -5,7 +5,7 @@
 import type { Conclusion } from '../../checkers/checklist.ts';
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
-import { nodesCheck } from '../../harness/verdict/names/signatures.ts';
+import { nodesCheck } from '../../harness/verdict/names.ts';
 import { isImported } from '../model/operations/run-facts.ts';
 import { excusedWarnings } from '../model/verdict/excused-events.ts';
 import type { Report } from '../report.ts';

@@ -16,7 +16,7 @@ import { quotes } from '../../../checkers/wording.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import { defined } from '../../core/defined.ts';
 import { conclusions } from '../../core/exit-codes.ts';
-import { verdictSentence } from '../../verdict/headline/verdict-sentence.ts';
+import { verdictSentence } from '../../verdict/conclude.ts';
 import { checklistShape, excusedMembers, extentShape, omissionsShape } from '../runner/checklist-shape.ts';
 import { nodeLogShape } from '../runner/failed-node-log.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';

@@ -3,7 +3,7 @@
 import type { Checklist } from '../../../checkers/checklist.ts';
 import { situationNames, situations } from '../../../checkers/raft/situations.ts';
 import { type UncheckedItem, unchecked } from '../../../checkers/unchecked-item.ts';
-import { raftCheck } from '../../verdict/names/signatures.ts';
+import { raftCheck } from '../../verdict/names.ts';
 
 /** `items` are those of all runs. None unless Raft's rules held in one. */
 export function raftOmissions(items: Checklist): readonly UncheckedItem[] {

@@ -13,8 +13,8 @@ import {
 } from '../../../checkers/checklist.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { stableLine } from '../../core/crash-logs/crash-site.ts';
-import { withoutMutantGoal } from '../../verdict/headline/run-checklist.ts';
-import { completionGoal, harnessGoal } from '../../verdict/names/goals.ts';
+import { withoutMutantGoal } from '../../verdict/conclude.ts';
+import { completionGoal, harnessGoal } from '../../verdict/names.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 
 /** Unlike a test, a trial need not see each of its faults take effect, or a mutant's bug. Other trials can show these. */

@@ -14,7 +14,7 @@ import { plural } from '../../../checkers/plural.ts';
 import type { UncheckedItem } from '../../../checkers/unchecked-item.ts';
 import type { ListedEvent } from '../../../reports/model/verdict/excused-events.ts';
 import { omissionsText } from '../../../reports/model/verdict/unchecked-items.ts';
-import { verdictSentence } from '../../verdict/headline/verdict-sentence.ts';
+import { verdictSentence } from '../../verdict/conclude.ts';
 import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
 import { hasSignature } from '../runner/attempt.ts';
 import { acceptanceNote, isAbout } from '../runner/expected-violations.ts';

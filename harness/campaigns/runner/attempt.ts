@@ -10,9 +10,8 @@ import { withClauses } from '../../../checkers/wording.ts';
 import { defined } from '../../core/defined.ts';
 import { conclusions } from '../../core/exit-codes.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { verdictSentence } from '../../verdict/headline/verdict-sentence.ts';
-import { namesWrongResult, signatureIn } from '../../verdict/names/signatures.ts';
-import { type CheckedPart, findViolations } from '../../verdict/names/violations.ts';
+import { verdictSentence } from '../../verdict/conclude.ts';
+import { type CheckedPart, findViolations, namesWrongResult, signatureIn } from '../../verdict/names.ts';
 import { checklistShape, excusedShape, extentShape, omissionsShape } from './checklist-shape.ts';
 import { failedNodeLog, nodeLogShape } from './failed-node-log.ts';
 

@@ -11,7 +11,7 @@ import { earlyExitIn } from '../../core/process/exit-guard.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { jobsForAllCores } from '../../core/workers/job-count.ts';
 import { type TaskOutcome, WorkerPool } from '../../core/workers/worker-pool.ts';
-import { verdictSentence } from '../../verdict/headline/verdict-sentence.ts';
+import { verdictSentence } from '../../verdict/conclude.ts';
 import { type Attempt, attemptOf, failedAttempt } from './attempt.ts';
 import { usageMessageIn } from './usage-message.ts';
 

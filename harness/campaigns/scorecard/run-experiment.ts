@@ -12,7 +12,7 @@ import { UsageError } from '../../core/errors.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { withoutMutantGoal } from '../../verdict/headline/run-checklist.ts';
+import { withoutMutantGoal } from '../../verdict/conclude.ts';
 import { executeTest } from '../runner/execute-test.ts';
 import { watchCpuUsage } from './cpu-usage.ts';
 import { faultRounds, totalDurationMs } from './fault-rounds.ts';

@@ -11,7 +11,7 @@ import { adds } from '../../facts/additions.ts';
 import { type Control } from '../../facts/recorded-facts.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { readSavedExcused, readSavedRun, type SavedRun } from '../../run-directory/read-run.ts';
-import { judgedRun } from '../../verdict/record/judged-run.ts';
+import { judgedRun } from '../../verdict/check-run.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';
 
 /** Simulates a test in a directory under `out`, and resolves to that directory. */

@@ -19,7 +19,7 @@ import { findingFormat, type KeptFinding } from '../../plan/faults/saved-finding
 import { recordedUntil } from '../../plan/faults/shorter-recording.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { namesWrongResult } from '../../verdict/names/signatures.ts';
+import { namesWrongResult } from '../../verdict/names.ts';
 import { isWrongResult, outcomeOf, reproducesKinds, signatureOf, violationsOf } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';

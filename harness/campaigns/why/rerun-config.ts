@@ -1,7 +1,7 @@
 // The test that `why` reruns. Nothing may end a rerun before it has reached the wanted violation.
 
 import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
-import { namesWrongResult } from '../../verdict/names/signatures.ts';
+import { namesWrongResult } from '../../verdict/names.ts';
 import { hasSignature, signatureOf } from '../runner/attempt.ts';
 import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
 import { violationsIn } from '../runner/run-violation.ts';

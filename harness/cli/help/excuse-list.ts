@@ -2,7 +2,7 @@
 
 import { excuseCells, excuseColumns } from '../../../reports/model/verdict/excuse-texts.ts';
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
-import { excuses } from '../../verdict/excuses/excuses.ts';
+import { excuses } from '../../verdict/details.ts';
 import { nameSection } from './name-section.ts';
 
 const introduction =

@@ -4,7 +4,7 @@ import { logTail } from '../../core/crash-logs/process-log.ts';
 import { mostRepeatedLine } from '../../core/crash-logs/repeated-line.ts';
 import type { Node } from '../../core/environment.ts';
 import { type EnvironmentError, FailedStartError } from '../../core/errors.ts';
-import { announcedAddressAdvice } from '../../verdict/headline/advice.ts';
+import { announcedAddressAdvice } from '../../verdict/conclude.ts';
 import type { TestPlan } from '../state/test-plan.ts';
 import { seeLog } from './start-errors.ts';
 

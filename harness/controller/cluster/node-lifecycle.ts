@@ -12,7 +12,7 @@ import type { FaultContext } from '../../nemesis/fault-context.ts';
 import type { Nemesis } from '../../nemesis/nemesis.ts';
 import { type Supervisor, superviseNodes } from '../../nemesis/process/restart-crashed.ts';
 import { faultNeeds } from '../../nemesis/registry.ts';
-import { excuseOutage } from '../../verdict/excuses/excuses.ts';
+import { excuseOutage } from '../../verdict/live.ts';
 import type { RunState } from '../state/run-state.ts';
 import type { TestPlan } from '../state/test-plan.ts';
 import { awaitReturns } from './await-returns.ts';

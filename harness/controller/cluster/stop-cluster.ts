@@ -3,7 +3,7 @@
 import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Node } from '../../core/environment.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
-import { shutdownCheck } from '../../verdict/names/signatures.ts';
+import { shutdownCheck } from '../../verdict/names.ts';
 import type { RunningTest } from '../state/running-test.ts';
 
 /** In addition to the environment's own timeout, so that a busy machine does not look like a hang. */

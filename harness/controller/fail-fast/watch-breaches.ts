@@ -7,10 +7,9 @@ import type { RaftRecording } from '../../../checkers/raft/events.ts';
 import type { Sliced } from '../../../checkers/raft/slices.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { StatusLine } from '../../facts/status-lines.ts';
-import { circumstancesOf, possibleCircumstancesOf } from '../../verdict/checks/raft/circumstances.ts';
-import { judgeRaft } from '../../verdict/checks/raft/raft-rules.ts';
-import { isKnownViolation, raftCheck } from '../../verdict/names/signatures.ts';
-import type { JudgedRun } from '../../verdict/record/judged-run.ts';
+import type { JudgedRun } from '../../verdict/check-run.ts';
+import { circumstancesOf, judgeRaft, possibleCircumstancesOf } from '../../verdict/live.ts';
+import { isKnownViolation, raftCheck } from '../../verdict/names.ts';
 import type { RaftWatch } from '../observers/raft/raft-watch.ts';
 
 const firstCheckEvents = 250;

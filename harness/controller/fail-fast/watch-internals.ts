@@ -14,10 +14,8 @@ import { type Assertion, assertionChecker } from '../../facts/assertions.ts';
 import { hasConsensusChecks } from '../../facts/raft-roles.ts';
 import type { StatusLine } from '../../facts/status-lines.ts';
 import { logMarks } from '../../nemesis/files/log-marks.ts';
-import { isOfCrash } from '../../verdict/checks/crashes/crash-lines.ts';
-import { invariantChecker } from '../../verdict/checks/status/invariant-checker.ts';
-import { isKnownViolation } from '../../verdict/names/signatures.ts';
-import { nodesOf } from '../../verdict/record/named-nodes.ts';
+import { invariantChecker, isOfCrash, nodesOf } from '../../verdict/live.ts';
+import { isKnownViolation } from '../../verdict/names.ts';
 import { followLog } from './follow-log.ts';
 
 const minIntervalMs = 250;

@@ -3,16 +3,15 @@
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { settledReadStall } from '../../verdict/checks/majority/idle-reads.ts';
-import { minTimeoutMs, settledOutage } from '../../verdict/checks/majority/majority.ts';
+import type { JudgedRun } from '../../verdict/check-run.ts';
+import { minTimeoutMs, settledOutage, settledReadStall } from '../../verdict/live.ts';
 import {
   idleReadsCheck,
   idleReadsSignature,
   isKnownViolation,
   majorityCheck,
   majoritySignature,
-} from '../../verdict/names/signatures.ts';
-import type { JudgedRun } from '../../verdict/record/judged-run.ts';
+} from '../../verdict/names.ts';
 
 /** Each look reads the whole history, so a long run looks less often. */
 const intervalShare = 1 / 10;

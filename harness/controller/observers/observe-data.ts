@@ -3,7 +3,7 @@
 import type { NodeName } from '../../core/environment.ts';
 import { findNodesWithoutFiles } from '../../run-directory/empty-data.ts';
 import { keepCrashedData } from '../../run-directory/keep-files.ts';
-import { killingFaults } from '../../verdict/checks/workload/kills-without-files.ts';
+import { killingFaults } from '../../verdict/live.ts';
 import type { RunningTest } from '../state/running-test.ts';
 import { findSaveDirectory, type Observer } from './observer.ts';
 

@@ -3,7 +3,7 @@
 import { addedField } from '../../../checkers/history/added-calls.ts';
 import { defined } from '../../core/defined.ts';
 import { maskSecrets } from '../../core/secrets/known-secrets.ts';
-import { settingFacts } from '../../verdict/checks/adapter/settings.ts';
+import { settingFacts } from '../../verdict/live.ts';
 import type { Observations } from '../state/run-state.ts';
 import type { RunningTest } from '../state/running-test.ts';
 import type { Observer } from './observer.ts';

@@ -2,7 +2,7 @@
 
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { exhausted, type OpGenerator, pending } from '../../generator/generator.ts';
-import type { RepeatedRead } from '../../verdict/checks/recovery/unreadable.ts';
+import type { RepeatedRead } from '../../verdict/live.ts';
 
 const pauseNanos = 200 * nanosPerMs;
 

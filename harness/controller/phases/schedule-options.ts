@@ -9,7 +9,7 @@ import type { OpGenerator, Wrapper } from '../../generator/generator.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { Fault } from '../../nemesis/nemesis.ts';
 import type { OutageOptions } from '../../nemesis/outages.ts';
-import type { RepeatedRead } from '../../verdict/checks/recovery/unreadable.ts';
+import type { RepeatedRead } from '../../verdict/live.ts';
 
 export interface ScheduleOptions extends Partial<PlannedAdditions> {
   readonly workload: Workload;

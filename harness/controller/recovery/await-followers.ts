@@ -3,7 +3,7 @@
 import { catchUpWaitMs, pauseShare } from '../../core/catch-up-wait.ts';
 import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
 import type { LaggingFollower, UnseenFollower } from '../../facts/recorded-facts.ts';
-import type { Timeline } from '../../verdict/record/timeline.ts';
+import type { Timeline } from '../../verdict/live.ts';
 import { type Lag, lagsIn } from './lagging-followers.ts';
 import type { SeenPositions } from './positions.ts';
 

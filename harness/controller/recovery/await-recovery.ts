@@ -11,8 +11,13 @@ import { type LapSize } from '../../facts/lap-size.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
 import type { FaultOutcome } from '../../nemesis/nemesis.ts';
 import { failed, skipped } from '../../nemesis/outcomes.ts';
-import { isSampleComplete } from '../../verdict/laps/compare-laps.ts';
-import { awaitsCalls, hasRecovered, pendingAtEnd, stalledWrite } from '../../verdict/laps/pending.ts';
+import {
+  awaitsCalls,
+  hasRecovered,
+  isSampleComplete,
+  pendingAtEnd,
+  stalledWrite,
+} from '../../verdict/live.ts';
 import { type RestartableCluster, readOnlyRestarter } from './restart-read-only.ts';
 
 const pollMs = 50;

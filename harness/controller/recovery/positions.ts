@@ -5,7 +5,7 @@ import { is, type MessageStep, type Step } from '../../../checkers/raft/steps.ts
 import { type Visitor, walk } from '../../../checkers/raft/walk.ts';
 import type { UnseenFollower } from '../../facts/recorded-facts.ts';
 import type { StatusSample } from '../../facts/status-lines.ts';
-import { isLeader } from '../../verdict/checks/status/invariants.ts';
+import { isLeader } from '../../verdict/details.ts';
 
 export interface NodePosition {
   readonly node: string;

@@ -3,9 +3,8 @@
 import type { NodeName } from '../../core/environment.ts';
 import { type Clock, nanosPerMs } from '../../core/time/clock.ts';
 import type { FaultOutcome } from '../../nemesis/nemesis.ts';
-import { readOnlyNodes } from '../../verdict/laps/read-only-nodes.ts';
-import type { JudgedRun } from '../../verdict/record/judged-run.ts';
-import type { Lap } from '../../verdict/record/timeline.ts';
+import type { JudgedRun } from '../../verdict/check-run.ts';
+import { type Lap, readOnlyNodes } from '../../verdict/live.ts';
 
 /** The share of the recovery timeout in which the store may become writable by itself. It must recover in the rest. */
 const waitedShare = 0.25;

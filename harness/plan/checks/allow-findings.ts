@@ -7,7 +7,7 @@ import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { assertionPrefix } from '../../facts/assertions.ts';
-import { invariantNames } from '../../verdict/checks/status/invariants.ts';
+import { invariantNames } from '../../verdict/names.ts';
 
 const runKinds: readonly string[] = [...new Set([liveness, ...invariantNames, ...raftRuleNames])];
 

@@ -8,7 +8,7 @@ import { modelNamed } from '../../../checkers/objects/registry.ts';
 import type { CustomChecker } from '../../../checkers/registry.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { readResultsJson, type SavedRun } from '../../run-directory/read-run.ts';
-import type { Verdict } from '../../verdict/headline/ending.ts';
+import type { Verdict } from '../../verdict/conclude.ts';
 import { whyNotRunAgain } from '../user-files/custom-checker.ts';
 
 export interface UnavailableChecker {

@@ -11,7 +11,7 @@ import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
 import type { Workload } from '../../generator/workload.ts';
-import { idleReadsSignature, majoritySignature, namesWrongResult } from '../../verdict/names/signatures.ts';
+import { idleReadsSignature, majoritySignature, namesWrongResult } from '../../verdict/names.ts';
 import { separated } from '../flags/flag-values.ts';
 import { customChecker, pinned } from '../user-files/custom-checker.ts';
 import { allowing } from './allow-findings.ts';

@@ -1,7 +1,7 @@
 // The assertions inside the store: failures first, then those that the run did not cover.
 
 import { type Assertion, isCoverage } from '../../../harness/facts/assertions.ts';
-import { findDetails } from '../../../harness/verdict/headline/check-details.ts';
+import { findDetails } from '../../../harness/verdict/details.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, prose } from '../escape.ts';
 import type { RunView } from '../run-view.ts';

@@ -6,10 +6,10 @@ import {
   type Counter,
   counterNames,
   counters,
+  findDetails,
   isLeader,
-} from '../../../harness/verdict/checks/status/invariants.ts';
-import { findDetails } from '../../../harness/verdict/headline/check-details.ts';
-import { invariants } from '../../../harness/verdict/names/signatures.ts';
+} from '../../../harness/verdict/details.ts';
+import { invariants } from '../../../harness/verdict/names.ts';
 import { asSentence } from '../../model/violation/describe-violation.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose } from '../escape.ts';

@@ -1,7 +1,7 @@
 // Log lines that must never appear, with the lines around them.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
-import { findDetails } from '../../../harness/verdict/headline/check-details.ts';
+import { findDetails } from '../../../harness/verdict/details.ts';
 
 const maxExcerpts = 3;
 

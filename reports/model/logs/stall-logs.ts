@@ -1,7 +1,7 @@
 // The last log lines of the nodes of a cluster that did not recover.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
-import { findDetails } from '../../../harness/verdict/headline/check-details.ts';
+import { findDetails } from '../../../harness/verdict/details.ts';
 
 export function stallLogs(
   result: CheckResult,

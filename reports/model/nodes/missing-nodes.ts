@@ -3,7 +3,7 @@
 import type { NodeSpan } from '../../../checkers/faults/node-faults.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { findDetails } from '../../../harness/verdict/headline/check-details.ts';
+import { findDetails } from '../../../harness/verdict/details.ts';
 import type { NodeStrip } from './node-timelines.ts';
 
 export function withMissingNodes(strips: readonly NodeStrip[], { history, result }: TestRun): NodeStrip[] {

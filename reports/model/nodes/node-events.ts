@@ -4,7 +4,7 @@ import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { crashedText } from '../../../harness/core/crash-logs/crashed-text.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { findDetails } from '../../../harness/verdict/headline/check-details.ts';
+import { findDetails } from '../../../harness/verdict/details.ts';
 
 export interface NodeEvent {
   readonly kind: 'crash' | 'removed' | 'added' | 'unconfirmed';

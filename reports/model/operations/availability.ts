@@ -5,7 +5,7 @@ import { failoverGraceNanos, firstFailoverOf } from '../../../checkers/faults/fi
 import { firstIndex } from '../../../checkers/first-index.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { countedCalls } from '../../../harness/verdict/record/counted-calls.ts';
+import { countedCalls } from '../../../harness/verdict/details.ts';
 import { type ShadedSpan, shadedSpans } from '../faults/fault-history.ts';
 import type { RunFacts } from './run-facts.ts';
 

@@ -1,6 +1,6 @@
 // The columns in which `faultline list excuses` and a run's page describe an excuse.
 
-import type { Excuse } from '../../../harness/verdict/excuses/excuse.ts';
+import type { Excuse } from '../../../harness/verdict/details.ts';
 
 export const excuseColumns = [
   'what is excused',

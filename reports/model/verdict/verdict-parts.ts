@@ -6,7 +6,7 @@ import { textsAt } from '../../../checkers/remark.ts';
 import { quotes } from '../../../checkers/wording.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { uncountedSummary, workloadResult } from '../../../harness/verdict/conclude.ts';
-import { raftCheck } from '../../../harness/verdict/names/signatures.ts';
+import { raftCheck } from '../../../harness/verdict/names.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
 import { faultActions, faultTotals } from '../faults/fault-history.ts';
 import { forbiddenLogExcerpts } from '../logs/forbidden-lines.ts';

@@ -6,7 +6,7 @@ import type { History } from '../../../checkers/history/history.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { durationText } from '../../../checkers/time-text.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
-import { findDetails } from '../../../harness/verdict/headline/check-details.ts';
+import { findDetails } from '../../../harness/verdict/details.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type ShadedSpan, shadedSpans } from '../faults/fault-history.ts';
 import { outcomeAt } from '../operations/run-facts.ts';

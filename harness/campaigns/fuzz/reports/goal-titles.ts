@@ -2,15 +2,15 @@
 
 import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
 import { type Situation, situations } from '../../../../checkers/raft/situations.ts';
-import { failoverGoal } from '../../../verdict/names/goals.ts';
 import {
+  failoverGoal,
   featuresCheck,
   idleReadsCheck,
   majorityCheck,
   raftCheck,
   shutdownCheck,
   unreadableCheck,
-} from '../../../verdict/names/signatures.ts';
+} from '../../../verdict/names.ts';
 import type { Campaign } from '../campaign.ts';
 
 const checkNames = new Map([

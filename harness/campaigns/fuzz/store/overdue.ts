@@ -4,10 +4,8 @@ import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { JudgedPlan } from '../../../facts/recorded-facts.ts';
-import { isAnswer, isReply } from '../../../verdict/record/call-errors.ts';
-import { healthyPeriods } from '../../../verdict/record/healthy-periods.ts';
-import { judgedRun } from '../../../verdict/record/judged-run.ts';
-import { Timeline } from '../../../verdict/record/timeline.ts';
+import { judgedRun } from '../../../verdict/check-run.ts';
+import { healthyPeriods, isAnswer, isReply, Timeline } from '../../../verdict/live.ts';
 
 interface Recorded {
   readonly history: History;

@@ -3,7 +3,7 @@
 import { type Checklist, notShown } from '../../../../checkers/checklist.ts';
 import { faultCoverage } from '../../../../checkers/coverage/fault-coverage.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
-import { completionGoal } from '../../../verdict/names/goals.ts';
+import { completionGoal } from '../../../verdict/names.ts';
 import type { TrialLine } from '../trial-line.ts';
 import { isLongOverdue } from './overdue.ts';
 import { faultOf } from './search-space.ts';

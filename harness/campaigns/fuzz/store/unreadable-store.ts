@@ -3,7 +3,7 @@
 import type { RaftFindings } from '../../../../checkers/raft/check-raft.ts';
 import { isSample, type StatusLine } from '../../../facts/status-lines.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
-import { invariants, raftCheck } from '../../../verdict/names/signatures.ts';
+import { invariants, raftCheck } from '../../../verdict/names.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import { missingVerdict } from '../trial-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';

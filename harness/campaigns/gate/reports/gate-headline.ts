@@ -5,7 +5,7 @@ import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { omissionsText } from '../../../../reports/model/verdict/unchecked-items.ts';
-import { verdictSentence } from '../../../verdict/headline/verdict-sentence.ts';
+import { verdictSentence } from '../../../verdict/conclude.ts';
 import { type Campaign, campaignClaim, trialCounts } from '../../fuzz/campaign.ts';
 import {
   type Breakage,

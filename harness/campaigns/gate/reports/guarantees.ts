@@ -4,7 +4,7 @@ import type { EvidenceUnit } from '../../../../checkers/item-evidence.ts';
 import { type StatusRow, worstFirst } from '../../../../reports/html/status-list.ts';
 import { omissionsByReason } from '../../../../reports/model/verdict/unchecked-items.ts';
 import { capitalized } from '../../../../reports/model/violation/describe-violation.ts';
-import { harnessGoal } from '../../../verdict/names/goals.ts';
+import { harnessGoal } from '../../../verdict/names.ts';
 import { guaranteeRows, type Sighting, sightingOf } from '../../fuzz/reports/guarantee-rows.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import { rowIdOf } from '../listed-tests.ts';

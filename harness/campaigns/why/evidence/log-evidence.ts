@@ -10,7 +10,7 @@ import type { UnexpectedExit } from '../../../core/environment.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { Evidence, LogExcerpt, Step } from '../../../run-directory/explanation.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
-import { powerDamage } from '../../../verdict/record/power-damage.ts';
+import { powerDamage } from '../../../verdict/details.ts';
 import { signatureOf } from '../../runner/attempt.ts';
 import { exitOf, occurredAt, type RunViolation } from '../../runner/run-violation.ts';
 import { loggedStack } from '../stacks/logged-stack.ts';

@@ -5,8 +5,8 @@ import { sceneTime } from '../../../../reports/model/violation/raft-steps.ts';
 import type { LogExcerpt } from '../../../run-directory/explanation.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { readRaftRecording } from '../../../run-directory/raft/recording-file.ts';
-import { raftCheck, signatureIn } from '../../../verdict/names/signatures.ts';
-import { listPowerLosses } from '../../../verdict/record/power-damage.ts';
+import { listPowerLosses } from '../../../verdict/details.ts';
+import { raftCheck, signatureIn } from '../../../verdict/names.ts';
 
 /** Undefined unless the run's messages show a breach with this signature. */
 export async function raftMessages(

@@ -44,7 +44,7 @@ import type { System } from '../../../../core/system.ts';
 import { faultDescriptions } from '../../../../nemesis/registry.ts';
 import type { TestConfig } from '../../../../plan/config/test-config.ts';
 import type { TestRun } from '../../../../run-directory/finished-run.ts';
-import { featuresCheck, shutdownCheck } from '../../../../verdict/names/signatures.ts';
+import { featuresCheck, shutdownCheck } from '../../../../verdict/names.ts';
 import { brokenChecksOf } from './broken-checks.ts';
 import { lastPhase, lastPhaseMs } from './last-phase.ts';
 import { listWorkload } from './list-workload.ts';

@@ -8,7 +8,7 @@ import {
   features,
 } from '../../../../../cluster/built-in/simulator/features/check-feature.ts';
 import { defined } from '../../../../core/defined.ts';
-import { featuresCheck } from '../../../../verdict/names/signatures.ts';
+import { featuresCheck } from '../../../../verdict/names.ts';
 import type { Trial } from './trial.ts';
 
 /** A feature costs as much as a trial, and depends less on its seed. This has no factor in common with the number of features. */
