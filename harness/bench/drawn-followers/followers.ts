@@ -67,7 +67,13 @@ function sentHugeSnapshot(random: Random): Follower {
   return { ...repairedAfter(random, seconds), flood };
 }
 
-function looping(random: Random, of: Flood['of'], perSecond: number, bytesEach: number, seconds = Infinity) {
+function looping(
+  random: Random,
+  of: Flood['of'],
+  perSecond: number,
+  bytesEach: number,
+  seconds = Infinity,
+): Follower {
   return { ...repairedAfter(random, seconds), flood: { of, perSecond, bytesEach, until: healAt + seconds } };
 }
 
