@@ -115,7 +115,7 @@ function requiredChecker(
 }
 
 async function specOf(workload: string, allow: string | undefined): Promise<HistoryChecker> {
-  const { workloadSpec } = await import('../../plan/checks/workload-checker.ts');
+  const { workloadSpec } = await import('../../plan/checks/workload-spec.ts');
   return workloadSpec(workload, allow);
 }
 

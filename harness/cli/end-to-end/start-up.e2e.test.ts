@@ -17,6 +17,11 @@ const history = (read: number) =>
     .map((op) => `${JSON.stringify({ ...op, process: 0 })}\n`)
     .join('');
 
+const model = `export default {
+  init: () => null,
+  step: (state, { f, value }) => ({ ok: true, state: f === 'write' ? value : state }),
+};`;
+
 /** V8's coverage lists every script that a process has loaded. */
 async function loadedBundles(directory: string): Promise<string[]> {
   const reports = await Promise.all(
@@ -32,10 +37,13 @@ it.each([
   ['--help', 300, exitCodes.valid],
   ['check valid.jsonl', 1_500, exitCodes.valid],
   ['check invalid.jsonl', 1_700, exitCodes.violation],
+  ['check valid.jsonl --workload register', 1_700, exitCodes.valid],
+  ['check valid.jsonl --model ./model.mjs', 1_700, exitCodes.valid],
 ])('faultline %s loads at most %i kB of code', async (command, maxKilobytes, exitCode) => {
   await using place = await workplace();
   await writeFile(join(place.path, 'valid.jsonl'), history(1));
   await writeFile(join(place.path, 'invalid.jsonl'), history(2));
+  await writeFile(join(place.path, 'model.mjs'), model);
   const coverage = join(place.path, 'coverage');
   await mkdir(coverage);
   const ended = await place.startWith({ NODE_V8_COVERAGE: coverage }, ...command.split(' '));

@@ -4,17 +4,13 @@ import type { Checker } from '../../../checkers/checker.ts';
 import { models } from '../../../checkers/objects/registry.ts';
 import type { LiveChecker } from '../../../checkers/online/live-checker.ts';
 import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
-import { builtInChecker, type CheckerSpec, type HistoryChecker } from '../../../checkers/registry.ts';
-import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
+import { builtInChecker, type CheckerSpec } from '../../../checkers/registry.ts';
 import { canStopWithoutClients } from '../../controller/fail-fast/watch-internals.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
-import { entryNamed } from '../../core/unknown-name.ts';
 import type { Workload } from '../../generator/workload.ts';
 import { idleReadsSignature, majoritySignature, namesWrongResult } from '../../verdict/signatures.ts';
-import { separated } from '../flags/flag-values.ts';
 import { customChecker, pinned } from '../user-files/custom-checker.ts';
-import { allowing } from './allow-findings.ts';
 import { limitChecker } from './limit-checker.ts';
 import { guardPartialHistory } from './partial-history.ts';
 
@@ -48,16 +44,6 @@ export function checkerOf(
     );
   if (spec?.checker === 'custom') return customChecker(spec, budgetMs);
   return (spec && builtInChecker(spec, { known })) ?? refuseModel(`the workload ${name}`, modelOfSpec(spec));
-}
-
-/** The checker of a workload by name, with what it should allow. Throws UsageError. */
-export function workloadSpec(name: string, allow: string | undefined): HistoryChecker {
-  const spec = checkerSpecOf(entryNamed('--workload', name, allWorkloads).make(smallestSize));
-  if (spec?.checker === 'actions')
-    throw new UsageError(
-      '--workload actions: a history does not list its properties; check the run directory, without --workload',
-    );
-  return allowing(spec, allow === undefined ? undefined : separated(allow)) as HistoryChecker;
 }
 
 /**
