@@ -21,7 +21,8 @@ import {
   objectsOf,
 } from '../objects/object-checker.ts';
 import { registerKey } from '../objects/register/register-model.ts';
-import { elementsRead } from '../objects/set/elements-read.ts';
+import { distinctValuesRead } from '../objects/growing/calls.ts';
+import { ElementMap } from '../objects/set/element-map.ts';
 import { followElements, setElements } from '../objects/set/set-elements.ts';
 import { isFaultActiveAtEnd } from './last-fault.ts';
 import { withoutFinalRead } from './unread-clients.ts';
@@ -137,22 +138,19 @@ function analyseSet(object: ObjectOperations, found: Anomalies): string | undefi
   }
   const reads = countFinalReads(object, found);
   if (typeof reads === 'string') return reads;
-  const results = reads.map((read) => {
-    const elements = elementsRead(read.result?.value) ?? [];
-    return { read, elements, has: new Set(elements.map(registerKey)) };
-  });
+  const results = reads.map((read) => ({ read, seen: distinctValuesRead(read) }));
   const adds = object.operations.filter(({ call }) => call.f === 'add' && call.value !== undefined);
-  const checked = new Set<unknown>();
+  const checked = new ElementMap<true>();
   // An element that was added twice is checked once, by an acknowledged add if there is one.
   for (const add of adds.toSorted(
     (a, b) => Number(a.result === undefined) - Number(b.result === undefined),
   )) {
     const value = add.call.value!;
-    if (checked.has(registerKey(value))) continue;
-    checked.add(registerKey(value));
-    const holder = results.find(({ has }) => has.has(registerKey(value)));
-    const lacking = results.find(({ has }) => !has.has(registerKey(value)));
+    if (checked.get(value)) continue;
+    checked.add(value, true);
+    const lacking = results.find(({ seen }) => !seen.get(value));
     if (lacking === undefined) continue;
+    const holder = results.find(({ seen }) => seen.get(value));
     latencies.delete(registerKey(value));
     if (holder !== undefined || add.result !== undefined) found.count('unpropagated');
     if (holder !== undefined)

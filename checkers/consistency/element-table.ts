@@ -3,6 +3,7 @@
 import { ABSENT } from '../history/columns.ts';
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
+import { ElementMap } from '../objects/set/element-map.ts';
 import { NIL, type RowPair, TransactionTable, withCapacity } from '../transactions/transaction-table.ts';
 import { elementsOf } from './object-kind.ts';
 import { endRow, visitOperations } from './operation-rows.ts';
@@ -45,7 +46,7 @@ export function elementTable(
     if (isWrite(invocation)) elements.registerOf(key, history.value(invocation) as Json);
     else if (completion !== ABSENT && history.f(invocation) === 'read') reads.push(key);
   });
-  const operations = reads.reduce((sum, key) => sum + elements.of(key).size, 0);
+  const operations = reads.reduce((sum, key) => sum + elements.of(key).values.length, 0);
   if (operations > maxOperations) return undefined;
   table.reserve(rows, rows + operations);
 
@@ -87,7 +88,7 @@ export function elementTable(
     const registers = elements.of(key);
     let last: number | undefined;
     for (const element of found) {
-      const register = registers.get(table.codes.of(element)) ?? elements.registerOf(key, element);
+      const register = registers.get(element) ?? elements.registerOf(key, element);
       if (register === undefined) continue;
       if (kind === 'list' && last !== undefined) {
         successors.getOrInsertComputed(last, () => new Map()).getOrInsert(register, table.size);
@@ -96,7 +97,7 @@ export function elementTable(
       if (register >= seen.length) seen = withCapacity(seen, register + 1);
       seen[register] = seen[register] === 0 ? PRESENT : REPEATED;
     }
-    for (const register of registers.values()) {
+    for (const register of registers.values) {
       table.addOp(0, register, seen[register] || NIL);
       seen[register] = 0;
     }
@@ -107,22 +108,22 @@ export function elementTable(
 class ElementRegisters {
   readonly #table: TransactionTable;
   readonly #initialCodes: ReadonlySet<number>;
-  readonly #byObject = new Map<string | undefined, Map<number, number>>();
+  readonly #byObject = new Map<string | undefined, ElementMap<number>>();
 
   constructor(table: TransactionTable, initial: readonly Json[]) {
     this.#table = table;
     this.#initialCodes = new Set(initial.map((element) => table.codes.of(element)));
   }
 
-  /** The object's registers so far, by the codes of their elements. */
-  of(key: string | undefined): Map<number, number> {
-    return this.#byObject.getOrInsertComputed(key, () => new Map());
+  /** The object's registers so far, by element. */
+  of(key: string | undefined): ElementMap<number> {
+    return this.#byObject.getOrInsertComputed(key, () => new ElementMap());
   }
 
   /** Undefined for an element that predates the history. */
   registerOf(key: string | undefined, element: Json): number | undefined {
-    const code = this.#table.codes.of(element);
-    if (this.#initialCodes.has(code)) return undefined;
-    return this.of(key).getOrInsertComputed(code, () => this.#table.addKey([key ?? null, element]));
+    if (this.#initialCodes.has(this.#table.codes.of(element))) return undefined;
+    const registers = this.of(key);
+    return registers.get(element) ?? registers.add(element, this.#table.addKey([key ?? null, element]));
   }
 }

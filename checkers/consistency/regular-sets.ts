@@ -7,6 +7,7 @@ import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { refusedOperation } from '../objects/refused-operation.ts';
 import { registerKey } from '../objects/register/register-model.ts';
+import { ElementMap } from '../objects/set/element-map.ts';
 import { elementsRead } from '../objects/set/elements-read.ts';
 import { setElements } from '../objects/set/set-elements.ts';
 import type { RecordingSettings } from './objects.ts';
@@ -31,6 +32,9 @@ interface Element {
   missed?: Extract<WrongRead, { readonly newer: number }>;
 }
 
+/** After a violation, both the hint at a weaker check and the report of what still holds ask about sets that start empty. */
+const checkedFromEmpty = new WeakMap<History, CheckedReads | string>();
+
 /** Returns the reason if the history cannot be checked, as a clause that fits after "because". */
 export function checkRegularSets(
   history: History,
@@ -39,6 +43,11 @@ export function checkRegularSets(
 ): CheckedReads | string {
   const start = initial === 'unknown' ? undefined : elementsRead(initial?.value ?? []);
   if (start === undefined) return 'the initial elements are not given as a list';
+  const check = () => checkFrom(start, history, checkpoint);
+  return start.length === 0 ? checkedFromEmpty.getOrInsertComputed(history, check) : check();
+}
+
+function checkFrom(start: readonly Json[], history: History, checkpoint: Checkpoint): CheckedReads | string {
   const refused = refusedOperation(history, setElements.refuses);
   if (refused !== undefined) return `operation ${refused.id} is ${refused.f}, but ${refused.why}`;
   const sets = new Map<string | undefined, RegularSet>();
@@ -74,7 +83,7 @@ class RegularSet {
   readonly #wrong = new Map<string, { readonly first: WrongRead; readonly elements: Set<unknown> }>();
   /** Elements that were never added count together with those whose add failed. */
   readonly #unexpected = new Set<unknown>();
-  readonly #elements = new Map<unknown, Element>();
+  readonly #elements = new ElementMap<Element>();
   /** The elements that a read may have to return. Looking only at these keeps a read's cost near the size of its result. */
   readonly #owed = new Set<Element>();
 
@@ -129,7 +138,7 @@ class RegularSet {
 
   /** One of each kind. Only the end of the history shows whether an element that was missed is lost. */
   wrongReads(): readonly (readonly [kind: string, read: WrongRead])[] {
-    for (const { missed, seenBy } of this.#elements.values()) {
+    for (const { missed, seenBy } of this.#elements.values) {
       if (missed === undefined) continue;
       const isSeenAgain = seenBy !== -1 && this.#history.partner(seenBy) > missed.read;
       this.#report({ ...missed, witness: isSeenAgain ? seenBy : undefined });
@@ -174,15 +183,14 @@ class RegularSet {
   }
 
   #element(value: Json): Element {
-    const name = registerKey(value);
-    let element = this.#elements.get(name);
-    if (element === undefined) {
-      const [present, absent] = [
-        { lastEnd: undefined, replacedAt: Infinity },
-        { lastEnd: -1, replacedAt: Infinity },
-      ];
-      this.#elements.set(name, (element = { value, present, absent, seenBy: -1 }));
-    }
-    return element;
+    return (
+      this.#elements.get(value) ??
+      this.#elements.add(value, {
+        value,
+        present: { lastEnd: undefined, replacedAt: Infinity },
+        absent: { lastEnd: -1, replacedAt: Infinity },
+        seenBy: -1,
+      })
+    );
   }
 }

@@ -100,6 +100,12 @@ export class TransactionTable {
     this.codes = codes;
   }
 
+  get writeCount(): number {
+    let writes = 0;
+    for (let op = 0; op < this.opCount; op++) writes += this.isWrite[op]!;
+    return writes;
+  }
+
   get keyCount(): number {
     return this.#keys.length;
   }

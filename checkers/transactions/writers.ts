@@ -12,10 +12,8 @@ export class Writers {
 
   constructor(table: TransactionTable) {
     const { opCount, isWrite, opKey, opValue } = table;
-    let writes = 0;
-    for (let op = 0; op < opCount; op++) writes += isWrite[op]!;
     let size = 1024;
-    while (size < 3 * writes) size *= 2;
+    while (size < 3 * table.writeCount) size *= 2;
     const mask = size - 1;
     const slots = new Int32Array(size);
     const repeated: number[] = [];

@@ -2,7 +2,7 @@
 
 import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
-import { registerKey } from '../register/register-model.ts';
+import { ElementMap } from '../set/element-map.ts';
 import { elementsRead } from '../set/elements-read.ts';
 
 /** The call that puts a value into a set or a list. */
@@ -16,13 +16,13 @@ export function valuesRead({ result }: Operation): readonly Json[] {
 
 /** Whether every call is a read that returned a list, if anything, or else puts in a new value without denying that. */
 export function putsEachValueOnce(operations: readonly Operation[], put: Put): boolean {
-  const values = new Set<string | number>();
+  const values = new ElementMap<true>();
   return operations.every(({ call, result }) => {
     if (result?.mismatch === true) return false;
     const returned = result?.value ?? noValues;
     if (call.f === 'read')
       return put === 'add' ? elementsRead(returned) !== undefined : Array.isArray(returned);
-    const isNew = values.size < values.add(registerKey(call.value)).size;
+    const isNew = values.get(call.value) === undefined && values.add(call.value, true);
     return call.f === put && isNew && result?.value !== false;
   });
 }
@@ -32,12 +32,12 @@ export function agree(smaller: Operation, larger: Operation, put: Put): boolean 
   const [few, many] = [valuesRead(smaller), valuesRead(larger)];
   if (put === 'append') return few === many || few.every((value, at) => sameValue(value, many[at]));
   if (few === many && smaller !== larger) return true;
-  const keys = keysRead(larger);
-  return keys.size === many.length && few.every((value) => keys.has(registerKey(value)));
+  const seen = distinctValuesRead(larger);
+  return seen.values.length === many.length && few.every((value) => seen.get(value));
 }
 
-export function keysRead(read: Operation): ReadonlySet<string | number> {
-  const keys = new Set<string | number>();
-  for (const value of valuesRead(read)) keys.add(registerKey(value));
-  return keys;
+export function distinctValuesRead(read: Operation): ElementMap<true> {
+  const seen = new ElementMap<true>();
+  for (const value of valuesRead(read)) if (seen.get(value) === undefined) seen.add(value, true);
+  return seen;
 }

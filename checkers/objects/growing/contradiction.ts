@@ -4,8 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import { isBefore } from '../../linearizability/explain/explanation.ts';
 import type { Contradiction } from '../../linearizability/shrink/direct-contradiction.ts';
 import type { ObjectType } from '../../object-type.ts';
-import { registerKey } from '../register/register-model.ts';
-import { agree, keysRead, type Put, putsEachValueOnce, valuesRead } from './calls.ts';
+import { agree, distinctValuesRead, type Put, putsEachValueOnce, valuesRead } from './calls.ts';
 
 export function growingContradiction(put: Put): NonNullable<ObjectType['contradiction']> {
   return (known, culprit) =>
@@ -13,9 +12,9 @@ export function growingContradiction(put: Put): NonNullable<ObjectType['contradi
 }
 
 function contradict(read: Operation, known: readonly Operation[], put: Put): Contradiction | undefined {
-  const seen = keysRead(read);
+  const seen = distinctValuesRead(read);
   const puts = known.filter(({ call }) => call.f === put);
-  const isSeen = ({ call }: Operation): boolean => seen.has(registerKey(call.value));
+  const isSeen = ({ call }: Operation): boolean => seen.get(call.value) === true;
   // The read repeats a value, or has one that no call put in.
   if (puts.filter(isSeen).length < valuesRead(read).length)
     return { shape: 'other', operations: [read], start: 'initial' };

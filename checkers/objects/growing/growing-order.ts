@@ -8,7 +8,7 @@ import type { Algorithm } from '../../linearizability/algorithm.ts';
 import { directAlgorithm, type FoundOrder, type Poll } from '../../linearizability/direct-algorithm.ts';
 import type { Subhistory } from '../../linearizability/subhistory.ts';
 import { findOrderError } from '../../linearizability/verify.ts';
-import { registerKey } from '../register/register-model.ts';
+import { ElementMap } from '../set/element-map.ts';
 import { KeyedRows } from '../unique-values.ts';
 import { isEmpty } from '../unsupported-input.ts';
 import { agree, type Put, putsEachValueOnce, valuesRead } from './calls.ts';
@@ -42,7 +42,7 @@ function onlyOrder(operations: readonly Operation[], put: Put, end: number, poll
   }
   const places = placesIn(reads, put, poll);
   const order = orderOf(operations, places, end);
-  const unexplained = [...places.values()].find((left) => left.length > 0);
+  const unexplained = places.values.find((left) => left.length > 0);
   if (unexplained !== undefined)
     return firstEnd(reads.filter((read) => valuesRead(read).length >= unexplained[0]!));
   let latest = -1;
@@ -73,20 +73,19 @@ function readsUntil(operations: readonly Operation[], end: number): Operation[] 
 }
 
 /** By value, the size that the object had once the value was in it. A list may have a value several times. */
-type Places = Map<string | number, number[]>;
+type Places = ElementMap<number[]>;
 
 /** A list shows the order of its values. Those that a read of a set shows first share a place, and so stay in the order of their invocations. */
 function placesIn(reads: readonly Operation[], put: Put, poll: Poll): Places {
-  const places: Places = new Map();
+  const places: Places = new ElementMap();
   const isList = put === 'append';
   // Equal results of a history are the same object. The longest read of a list has all of its values.
   const results = new Set<readonly Json[]>((isList ? reads.slice(-1) : reads).map(valuesRead));
   for (const values of results) {
     for (let i = 0; i < values.length; i++) {
       poll();
-      const key = registerKey(values[i]);
-      const known = places.get(key);
-      if (known === undefined) places.set(key, [isList ? i + 1 : values.length]);
+      const known = places.get(values[i]);
+      if (known === undefined) places.add(values[i], [isList ? i + 1 : values.length]);
       else if (isList) known.push(i + 1);
     }
   }
@@ -101,7 +100,7 @@ function orderOf(operations: readonly Operation[], places: Places, end: number):
     const operation = operations[row]!;
     const { call, invokedAt, completedAt } = operation;
     if (invokedAt > end) break;
-    const place = call.f === 'read' ? undefined : places.get(registerKey(call.value))?.shift();
+    const place = call.f === 'read' ? undefined : places.get(call.value)?.shift();
     if (place !== undefined) rows.add(row, 2 * place);
     else if (completedAt > end) continue;
     else if (call.f === 'read') rows.add(row, 2 * valuesRead(operation).length + 1);

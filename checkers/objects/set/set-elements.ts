@@ -23,6 +23,7 @@ import {
 } from '../object-checker.ts';
 import { registerKey } from '../register/register-model.ts';
 import { allowedCalls } from '../unsupported-input.ts';
+import { ElementMap } from './element-map.ts';
 import { elementsRead, listAnswer } from './elements-read.ts';
 
 export const setElements: ObjectAnalysis = {
@@ -48,14 +49,14 @@ export const setElements: ObjectAnalysis = {
 interface Element {
   readonly value: Json;
   /** The first add, if there is one that may have taken effect. */
-  readonly add?: Operation;
+  readonly add: Operation | undefined;
   /** The first operation whose completion proved that the element is in the set. */
-  known?: Operation;
+  known: Operation | undefined;
   /** The reads that returned it, as numbers in order of invocation. */
   readonly seenIn: number[];
   /** Each element is counted once, however many reads show its fault. */
-  isUnexpected?: true;
-  isDuplicated?: true;
+  isUnexpected: boolean;
+  isDuplicated: boolean;
 }
 
 /**
@@ -64,7 +65,10 @@ interface Element {
  */
 export function followElements(object: ObjectOperations, found: Anomalies): Map<unknown, number> | string {
   const { history, operations } = object;
-  const elements = new Map<unknown, Element>();
+  const elements = new ElementMap<Element>();
+  const elementOf = (value: Json, add?: Operation): Element =>
+    elements.get(value) ??
+    elements.add(value, { value, add, known: undefined, seenIn: [], isUnexpected: false, isDuplicated: false });
   const reads: Operation[] = [];
   for (const operation of operations) {
     const { call, result } = operation;
@@ -72,28 +76,20 @@ export function followElements(object: ObjectOperations, found: Anomalies): Map<
       return 'the history removes elements; check it with --model set in place of --workload, or with --consistency read-after-write';
     if (call.f === 'read' && result !== undefined) reads.push(operation);
     if (call.f !== 'add' || call.value === undefined) continue;
-    const element = elements.get(registerKey(call.value)) ?? {
-      value: call.value,
-      add: operation,
-      seenIn: [],
-    };
-    elements.set(registerKey(call.value), element);
+    const element = elementOf(call.value, operation);
     if (operation.completedAt < (element.known?.completedAt ?? Infinity)) element.known = operation;
   }
 
-  found.count('elements', elements.size);
+  found.count('elements', elements.values.length);
   for (const [number, read] of reads.entries()) {
     for (const value of elementsRead(read.result?.value) ?? []) {
-      const id = registerKey(value);
-      const known = elements.get(id);
-      const element: Element = known ?? { value, seenIn: [] };
-      if (known === undefined) elements.set(id, element);
-      if (element.isUnexpected !== true && (element.add?.invokedAt ?? Infinity) > read.completedAt) {
+      const element = elementOf(value);
+      if (!element.isUnexpected && (element.add?.invokedAt ?? Infinity) > read.completedAt) {
         found.find('unexpected', () => unexpected(object, read, value));
         element.isUnexpected = true;
       }
       if (element.seenIn.at(-1) === number) {
-        if (element.isDuplicated !== true) found.find('duplicated', () => duplicated(element, read));
+        if (!element.isDuplicated) found.find('duplicated', () => duplicated(element, read));
         element.isDuplicated = true;
         continue;
       }
@@ -104,8 +100,9 @@ export function followElements(object: ObjectOperations, found: Anomalies): Map<
 
   const finalIndex = timedOutFinalPhase(history) ?? Infinity;
   const latencies = new Map<unknown, number>();
-  for (const [id, element] of elements) {
+  for (const element of elements.values) {
     const { known, seenIn } = element;
+    const id = registerKey(element.value);
     if (known === undefined) {
       found.count('unread');
       continue;

@@ -44,7 +44,7 @@ export class Intervals implements Precedence {
   constructor(table: TransactionTable, reads: RegisterReads, { snapshots, time, known = [] }: OrderRules) {
     const perRow = snapshots === true ? 2 : 1;
     const size = (perRow + (time === 'real time' ? 1 : 0)) * table.size;
-    const writes = table.isWrite.subarray(0, table.opCount).reduce((sum, isWrite) => sum + isWrite, 0);
+    const writes = table.writeCount;
     const intervals = perRow * (table.keyCount + writes);
     const ends = table.opCount + (perRow - 2) * writes;
     this.#table = table;
