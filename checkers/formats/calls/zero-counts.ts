@@ -68,6 +68,11 @@ function isInsertion(f: string, countName = ''): boolean {
   return ['add', 'enqueue', 'push'].includes(f) && /inserted(?:_count|_rows)?$/.test(plainName(countName));
 }
 
+/** Rules out most results, such as `{ revision: 7 }`, without looking at their names. */
+function mayHaveZero(result: Json | undefined): boolean {
+  return Object.values(result ?? {}).some((value: Json) => typeof value === 'object' || isFalse(value));
+}
+
 /** The successful updates whose counts are all zero. */
 function findZeroCounts(history: History): readonly ZeroCount[] {
   const { columns, ext } = history.raw;
@@ -84,7 +89,9 @@ function findZeroCounts(history: History): readonly ZeroCount[] {
   );
   for (const index of ends) {
     const hasResult = columns.value[index] !== columns.value[history.partner(index)];
-    const members = (hasResult && membersOf(history.value(index))) || [];
+    const result = hasResult ? history.value(index) : undefined;
+    if (!ext.has(index) && !mayHaveZero(result)) continue;
+    const members = membersOf(result) ?? [];
     // Beside an operation, `n` or `count` more often numbers it.
     const fields = Object.entries(ext.get(index) ?? {}).filter(([name]) => name !== 'n' && name !== 'count');
     const counts = [...members, ...fields].flatMap(unwrapped).filter(isCount);

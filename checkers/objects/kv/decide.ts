@@ -76,18 +76,22 @@ export function decide(
           found,
           violations: [explainDeadEnd(result.deadEnd, searched, allow, found, budget)],
         };
+  const findings = allow.length === 0 ? found : new Findings(history, scale, known);
+  const violationOfRules = (): Decision | undefined => {
+    if (needsRules) applyAllRules(findings);
+    needsRules = false;
+    return invalid(findings);
+  };
   let witness: Witness | undefined;
   try {
-    witness = search.quickly();
+    witness = search.quickly(() => violationOfRules() !== undefined);
   } catch (error) {
     if (error instanceof BudgetError) return gaveUp(error.reason);
     throw error;
   }
   let rejected = witness && verifyKvWitness(kv, witness, allow, checkpoint);
   if (witness === undefined || rejected !== undefined) {
-    const findings = allow.length === 0 ? found : new Findings(history, scale, known);
-    if (needsRules) applyAllRules(findings);
-    const violation = invalid(findings);
+    const violation = violationOfRules();
     if (violation !== undefined) return violation;
   }
   if (witness === undefined) {

@@ -4,7 +4,7 @@ import type { Budget, GaveUp } from '../../../checker.ts';
 import type { Configuration, Mark, Move } from './configuration.ts';
 import type { KeyTransitions } from './key-transitions.ts';
 import type { Mode, Moves } from './moves.ts';
-import { neededKeys } from './needed-keys.ts';
+import { neededKeys, touches } from './needed-keys.ts';
 import { type Access, type Key, type Step, UNKNOWN } from './steps.ts';
 
 /** Where the search got furthest. */
@@ -66,12 +66,12 @@ export function depthFirst(
   const backtrack = (keys: ReadonlySet<Key>): Move | undefined => {
     let blamed = keys;
     for (let choice = choices.at(-1); choice !== undefined; choices.pop(), choice = choices.at(-1)) {
-      if (jumpsBack && !choice.moves.some((move) => touches(move, blamed))) continue;
+      if (jumpsBack && !choice.moves.some((move) => touches(move.step, blamed))) continue;
       at.undo(choice.mark);
       if (jumpsBack) blamed = choice.blamed = new Set([...choice.blamed, ...blamed]);
       while (choice.tried < choice.moves.length) {
         const move = choice.moves[choice.tried++] as Move;
-        if (!jumpsBack || touches(move, blamed) || servesList(move, blamed, at, transitions)) return move;
+        if (!jumpsBack || touches(move.step, blamed) || servesList(move, blamed, at, transitions)) return move;
       }
       failed.set(at.urgent, (failed.get(at.urgent) ?? new Map()).set(at.fingerprint(), blamed));
       failures++;
@@ -99,10 +99,6 @@ export function depthFirst(
     }
     at.apply(move);
   }
-}
-
-function touches({ step }: Move, keys: ReadonlySet<Key>): boolean {
-  return step.accesses.some(({ key }) => keys.has(key));
 }
 
 /** Whether an atomic list of one of the keys waits for the key of the move. */

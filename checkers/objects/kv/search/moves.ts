@@ -5,12 +5,13 @@ import type { Dialect } from '../specification/kv-history.ts';
 import type { Configuration, Move } from './configuration.ts';
 import { Demands, poolsFor } from './demands.ts';
 import { type KeyTransitions, LenientTransitions } from './key-transitions.ts';
-import { neededKeys } from './needed-keys.ts';
+import { neededKeys, touches } from './needed-keys.ts';
 import {
   ABSENT,
   Access,
   absent,
   isKnown,
+  type Key,
   type KeyState,
   type OpenRevision,
   type Pool,
@@ -35,6 +36,8 @@ export class Moves {
   readonly #coverage: WatchCoverage;
   readonly #demands: Demands;
   #mode: Mode = 'guided';
+  /** If set, only steps on these keys are offered. */
+  #focus: ReadonlySet<Key> | undefined;
   #moves: Move[] = [];
 
   constructor(at: Configuration, transitions: KeyTransitions, dialect: Dialect, coverage: WatchCoverage) {
@@ -51,6 +54,10 @@ export class Moves {
     const { frontier, nextStamp, component } = at;
     this.#mode = mode;
     this.#moves = [];
+    // Without revisions, other keys can wait: the longer they do, the more is known about their order.
+    const mayWait = !this.#dialect.hasRevisions && component.keys.length > 1;
+    const needed = mayWait ? neededKeys(at, this.#transitions) : undefined;
+    this.#focus = isFocused ? needed : undefined;
     for (let i = at.stamped; i < component.byStamp.length; i++) {
       const step = component.byStamp[i] as Step;
       if (step.stamp > nextStamp || step.invokedAt >= frontier) break;
@@ -59,13 +66,8 @@ export class Moves {
     for (let step = at.firstUnstamped; step !== undefined && step.invokedAt < frontier; step = step.next)
       this.#add(step, step.deadline);
     this.#addOptional();
-    // Without revisions, other keys can wait: the longer they do, the more is known about their order.
-    if (!this.#dialect.hasRevisions && component.keys.length > 1) {
-      const needed = neededKeys(at, this.#transitions);
-      const isNeeded = ({ step }: Move): boolean => step.accesses.some(({ key }) => needed.has(key));
-      if (isFocused) this.#moves = this.#moves.filter(isNeeded);
-      else for (const move of this.#moves) if (!isNeeded(move)) move.rank += 2 * LAST;
-    }
+    if (needed !== undefined && !isFocused)
+      for (const move of this.#moves) if (!touches(move.step, needed)) move.rank += 2 * LAST;
     return this.#moves.length < 2 ? this.#moves : this.#moves.sort((a, b) => a.rank - b.rank);
   }
 
@@ -220,7 +222,10 @@ export class Moves {
     return false;
   }
 
-  #read({ accesses }: Step): KeyState[] | undefined {
+  /** Undefined if the step is impossible, or outside the focus. */
+  #read(step: Step): KeyState[] | undefined {
+    if (this.#focus !== undefined && !touches(step, this.#focus)) return undefined;
+    const { accesses } = step;
     let states: KeyState[] | undefined;
     for (let i = 0; i < accesses.length; i++) {
       const access = accesses[i] as Access;

@@ -8,8 +8,9 @@ import type { Access, Key, Step } from './steps.ts';
 export function neededKeys(at: Configuration, transitions: KeyTransitions): ReadonlySet<Key> {
   const isBlocked = (access: Access): boolean => transitions.read(access, access.key.state) === undefined;
   const { accesses } = at.component.byDeadline[at.urgent] as Step;
-  const blocked = accesses.filter(isBlocked);
-  const keys = new Set((blocked.length > 0 ? blocked : accesses).map(({ key }) => key));
+  const keys = new Set<Key>();
+  for (const access of accesses) if (isBlocked(access)) keys.add(access.key);
+  if (keys.size === 0) for (const { key } of accesses) keys.add(key);
   for (const key of keys) {
     for (
       let access = key.first;
@@ -21,4 +22,9 @@ export function neededKeys(at: Configuration, transitions: KeyTransitions): Read
     }
   }
   return keys;
+}
+
+export function touches({ accesses }: Step, keys: ReadonlySet<Key>): boolean {
+  for (const { key } of accesses) if (keys.has(key)) return true;
+  return false;
 }

@@ -66,9 +66,17 @@ export class WitnessSearch {
     this.#furthest.delete(component);
   }
 
-  /** One pass in about linear time. Undefined if it is not enough. Throws a BudgetError. */
-  quickly(): Witness | undefined {
-    this.#unsolved = this.#unsolved.filter((each) => !this.#runInWindows(each));
+  /**
+   * One pass in about linear time. Undefined if it is not enough. After each component that it does not solve, it asks `isRefuted`
+   * whether to leave out the others. Throws a BudgetError.
+   */
+  quickly(isRefuted = () => false): Witness | undefined {
+    let isOver = false;
+    this.#unsolved = this.#unsolved.filter((each) => {
+      if (!isOver && this.#runInWindows(each)) return false;
+      isOver ||= isRefuted();
+      return true;
+    });
     return this.#unsolved.length === 0 ? this.#witness() : undefined;
   }
 
