@@ -20,20 +20,24 @@ export function quantiles(values: readonly number[] | Float64Array, fractions: r
  * before `from` must already be smaller.
  */
 function select(numbers: Float64Array, rank: number, from: number): void {
-  let [low, high] = [from, numbers.length - 1];
+  let low = from;
+  let high = numbers.length - 1;
   while (low < high) {
-    const pivot = numbers[(low + high) >>> 1] as number;
-    let [left, right] = [low, high];
-    while (left <= right) {
-      while ((numbers[left] as number) < pivot) left++;
-      while ((numbers[right] as number) > pivot) right--;
-      if (left > right) break;
-      const swapped = numbers[left] as number;
-      numbers[left++] = numbers[right] as number;
-      numbers[right--] = swapped;
-    }
-    if (rank <= right) high = right;
-    else if (rank >= left) low = left;
-    else return;
+    const last = partition(numbers, low, high);
+    if (rank <= last) high = last;
+    else low = last + 1;
+  }
+}
+
+/** Hoare's partition. Returns the last position of the lower part, which is less than `high`. */
+function partition(numbers: Float64Array, low: number, high: number): number {
+  const pivot = numbers[(low + high) >>> 1] as number;
+  for (let left = low, right = high; ; left++, right--) {
+    while ((numbers[left] as number) < pivot) left++;
+    while ((numbers[right] as number) > pivot) right--;
+    if (left >= right) return right;
+    const swapped = numbers[left] as number;
+    numbers[left] = numbers[right] as number;
+    numbers[right] = swapped;
   }
 }

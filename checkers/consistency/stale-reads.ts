@@ -21,38 +21,32 @@ export const maxVersions = 1000;
 export function staleReads(
   history: History,
   table: TransactionTable,
-  { source, transactionOf }: RegisterReads,
-  { certainAt, lastSeenAt }: CertainWrites,
+  reads: RegisterReads,
+  certain: CertainWrites,
   /** Invocations of reads that certainly missed a write. */
   known: ReadonlySet<number> = new Set(),
 ): StaleRead[] {
-  const { size, firstOp, isWrite, opKey, invoked, opCount } = table;
-  const writesOf: number[][] = Array.from({ length: table.keyCount }, () => []);
-  for (let op = 0; op < opCount; op++) {
-    if (isWrite[op] === 1 && source[op] !== SKIP) writesOf[opKey[op]!]!.push(op);
-  }
-  for (const writes of writesOf) writes.sort((a, b) => certainAt[a]! - certainAt[b]!);
-  /** By write: when the next one of its key had taken effect. */
-  const nextCertainAt = new Int32Array(opCount).fill(NEVER);
-  for (const writes of writesOf) {
-    for (let i = 1; i < writes.length; i++) nextCertainAt[writes[i - 1]!] = certainAt[writes[i]!]!;
-  }
+  const { size, firstOp, isWrite, opKey, invoked } = table;
+  const { source, transactionOf } = reads;
+  const { certainAt, lastSeenAt } = certain;
+  const writesOf = writesByKey(table, reads, certain);
+  const { firstCertainAt, nextCertainAt } = replacements(table, writesOf, certain);
   const found: StaleRead[] = [];
-  for (let t = 0; t < size; t++) {
+  for (let t = 0; t < size; t++) measure(t);
+  return found;
+
+  function measure(t: number): void {
     const began = invoked[t]!;
     let since = NEVER;
     let versions = 0;
     let isLagging = false;
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
       if (isWrite[op] === 1 || source[op] === SKIP) continue;
-      if (source[op] !== INITIAL && nextCertainAt[source[op]!]! >= began) continue;
-      const from = source[op] === INITIAL ? -1 : certainAt[source[op]!]!;
+      const isInitial = source[op] === INITIAL;
+      if ((isInitial ? firstCertainAt[opKey[op]!]! : nextCertainAt[source[op]!]!) >= began) continue;
+      const from = isInitial ? -1 : certainAt[source[op]!]!;
       const writes = writesOf[opKey[op]!]!;
-      for (
-        let i = firstIndex(writes.length, (at) => certainAt[writes[at]!]! >= began) - 1;
-        i >= 0 && versions < maxVersions;
-        i--
-      ) {
+      for (let i = countCertain(writes, began) - 1; i >= 0 && versions < maxVersions; i--) {
         const write = writes[i]!;
         if (certainAt[write]! <= from) break;
         if (invoked[transactionOf[write]!]! <= from) continue;
@@ -65,5 +59,36 @@ export function staleReads(
       found.push({ id: began, nanos: history.time(began) - history.time(since), versions });
     }
   }
-  return found;
+
+  function countCertain(writes: readonly number[], before: number): number {
+    return firstIndex(writes.length, (at) => certainAt[writes[at]!]! >= before);
+  }
+}
+
+/** In the order in which they had taken effect. */
+function writesByKey(
+  { keyCount, opCount, isWrite, opKey }: TransactionTable,
+  { source }: RegisterReads,
+  { certainAt }: CertainWrites,
+): readonly (readonly number[])[] {
+  const writesOf: number[][] = Array.from({ length: keyCount }, () => []);
+  for (let op = 0; op < opCount; op++) {
+    if (isWrite[op] === 1 && source[op] !== SKIP) writesOf[opKey[op]!]!.push(op);
+  }
+  return writesOf.map((writes) => writes.sort((a, b) => certainAt[a]! - certainAt[b]!));
+}
+
+/** By key: when its first write had taken effect. By write: when the next one of its key had. */
+function replacements(
+  { keyCount, opCount }: TransactionTable,
+  writesOf: readonly (readonly number[])[],
+  { certainAt }: CertainWrites,
+): Record<'firstCertainAt' | 'nextCertainAt', Int32Array> {
+  const firstCertainAt = new Int32Array(keyCount).fill(NEVER);
+  const nextCertainAt = new Int32Array(opCount).fill(NEVER);
+  writesOf.forEach((writes, key) => {
+    if (writes.length > 0) firstCertainAt[key] = certainAt[writes[0]!]!;
+    for (let i = 1; i < writes.length; i++) nextCertainAt[writes[i - 1]!] = certainAt[writes[i]!]!;
+  });
+  return { firstCertainAt, nextCertainAt };
 }
