@@ -19,13 +19,15 @@ const allowed = 'r(key,value,session,transaction) or w(…), with transaction -1
 export function readOperationLines(text: string, history: ImportedHistory): void {
   const sessions = new Map<number | string, SessionTransaction[]>();
   const open = new Map<string, SessionOperation[]>();
-  for (const [at, whole] of text.split(/\r\n?|\n/).entries()) {
+  let line = 0;
+  for (const whole of linesOf(text)) {
+    line++;
     const content = whole.trim();
-    if (content === '' || /^(?:#|\/\/)/.test(content)) continue;
-    const line = at + 1;
-    const [, name = '', key = '', value = '', session = '', id = ''] = operation.exec(content) ?? [];
+    if (content === '' || content.startsWith('#') || content.startsWith('//')) continue;
+    const { 1: name = '', 2: key = '', 3: value = '', 4: session = '', 5: id = '' } = operation.exec(content) ?? [];
     const isWrite = name.toLowerCase() === 'w';
-    if (name === '' || (isWrite && !/^\d/.test(value)))
+    const isNumber = /^\d/.test(value);
+    if (name === '' || (isWrite && !isNumber))
       throw new FormatError(`found ${bare(content)}; expected ${allowed}`, { line });
     const transaction = `${session} ${id}`;
     let operations = open.get(transaction);
@@ -40,11 +42,20 @@ export function readOperationLines(text: string, history: ImportedHistory): void
     operations.push({
       isWrite,
       key: keyOf(key),
-      value: /^\d/.test(value) ? exactInteger(value) : null,
+      value: isNumber ? exactInteger(value) : null,
       line,
     });
   }
   addSessions(withoutInitialWrites(sessions), history);
+}
+
+/** One at a time, so that they do not outlive the young generation of the heap. */
+function* linesOf(text: string): Generator<string> {
+  const lines = text.replaceAll(/\r\n?/g, '\n');
+  let start = 0;
+  for (let end = lines.indexOf('\n'); end !== -1; start = end + 1, end = lines.indexOf('\n', start))
+    yield lines.slice(start, end);
+  yield lines.slice(start);
 }
 
 function keyOf(text: string): Json {

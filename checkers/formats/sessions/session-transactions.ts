@@ -24,11 +24,12 @@ export type Sessions = ReadonlyMap<number | string, readonly SessionTransaction[
 /** Adds the transactions. A read of 0 saw the initial value of its key, unless a transaction wrote 0. */
 export function addSessions(sessions: Sessions, history: ImportedHistory): void {
   const written = new Set<string>();
-  for (const { key } of operationsOf(sessions).filter(isZeroWrite)) written.add(canonicalJson(key));
+  const zeros = operationsOnZero(sessions);
+  for (const { key } of zeros.filter(isZeroWrite)) written.add(canonicalJson(key));
   history.hasSessionsOnly = true;
   const isInitial = ({ isWrite, key, value }: SessionOperation): boolean =>
     !isWrite && value === 0 && !written.has(canonicalJson(key));
-  if (operationsOf(sessions).some(isInitial))
+  if (zeros.some(isInitial))
     history.notes.push('a read of 0 is treated as a read of a key that was never written');
   const rounds = Math.max(0, maxOf([...sessions.values()].map(({ length }) => length)));
   // Interleave the sessions: that is closer to real time than one session after the other.
@@ -63,10 +64,14 @@ function addEvent(
   history.addEvent(fields, { line: operations[0]?.line ?? 1 });
 }
 
-function operationsOf(sessions: Sessions): SessionOperation[] {
-  return [...sessions.values()]
-    .flat()
-    .flatMap(({ isCommitted, operations }) => (isCommitted ? operations : []));
+/** The committed reads and writes of 0. */
+function operationsOnZero(sessions: Sessions): SessionOperation[] {
+  const zeros: SessionOperation[] = [];
+  for (const transactions of sessions.values()) {
+    for (const { isCommitted, operations } of transactions)
+      for (const each of operations) if (isCommitted && each.value === 0) zeros.push(each);
+  }
+  return zeros;
 }
 
 function isZeroWrite({ isWrite, value }: SessionOperation): boolean {
@@ -81,9 +86,9 @@ export function withoutInitialWrites(sessions: Sessions): Sessions {
   const [first] = sessions;
   const isInitial = first?.[1][0]?.operations.every(isZeroWrite) === true;
   const rest = isInitial ? new Map(sessions).set(first[0], first[1].slice(1)) : sessions;
-  const operations = operationsOf(rest);
+  const operations = operationsOnZero(rest);
   const reads = new Set(
-    operations.filter(({ isWrite, value }) => !isWrite && value === 0).map(({ key }) => canonicalJson(key)),
+    operations.filter(({ isWrite }) => !isWrite).map(({ key }) => canonicalJson(key)),
   );
   const ambiguous = operations.find((each) => isZeroWrite(each) && reads.has(canonicalJson(each.key)));
   if (ambiguous === undefined) return rest;
