@@ -2,6 +2,7 @@
 
 import type { Buffer } from 'node:buffer';
 import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
+import { mix } from '../../history/composite-values.ts';
 import type { Dictionary } from '../../history/value-dictionary.ts';
 import { type Json, maxNesting, parseJson } from '../../json.ts';
 import { findJsonError } from '../../json-errors.ts';
@@ -32,8 +33,8 @@ const closeBrace = 125;
 const integerLists = /^\[[\d [\]]*\]$/;
 /** Longer texts rarely repeat. */
 const maxCachedLength = 256;
-/** A larger cache would keep the texts that occur only once beyond the young generation of the heap. */
-const maxCacheSize = 1000;
+/** A power of two. A larger cache would keep the texts that occur only once beyond the young generation of the heap. */
+const cacheSlots = 1024;
 
 /** Undefined for an absent value. Throws for a value that needs the slower reader. */
 type Convert = (json: Json) => Json | undefined;
@@ -43,7 +44,9 @@ export class FormReader {
   readonly #isEdn: boolean;
   readonly #spansLines: boolean;
   readonly #convert: Convert;
-  readonly #cache = new Map<string, number>();
+  /** By a hash of their bytes: recent texts, and their dictionary numbers. Unlike a Map, this needs no hash of each new string. */
+  readonly #cachedTexts = new Array<string | undefined>(cacheSlots).fill(undefined);
+  readonly #cachedIds = new Int32Array(cacheSlots);
   /** Where the last form ended. */
   end = 0;
   /** In JSON: the members of all objects in the last form. */
@@ -68,13 +71,12 @@ export class FormReader {
     if (this.end === FALLBACK) return FALLBACK;
     const text = bytes.toString('utf8', start, this.end);
     if (text.length > maxCachedLength) return this.#intern(text);
-    let id = this.#cache.get(text);
-    if (id === undefined) {
-      id = this.#intern(text);
-      if (this.#cache.size === maxCacheSize) this.#cache.clear();
-      this.#cache.set(text, id);
+    const slot = hashOfBytes(bytes, start, this.end) & (cacheSlots - 1);
+    if (this.#cachedTexts[slot] !== text) {
+      this.#cachedIds[slot] = this.#intern(text);
+      this.#cachedTexts[slot] = text;
     }
-    return id;
+    return this.#cachedIds[slot]!;
   }
 
   #intern(text: string): number {
@@ -136,6 +138,12 @@ export class FormReader {
   }
 }
 
+function hashOfBytes(bytes: Buffer, start: number, end: number): number {
+  let hash = 0;
+  for (let at = start; at < end; at++) hash = (Math.imul(hash, 31) + bytes[at]!) | 0;
+  return mix(hash, 0);
+}
+
 /** The position of the quote that closes the one at `start`; FALLBACK if the line ends first. */
 export function closingQuote(bytes: Buffer, start: number): number {
   for (let at = start + 1; at < bytes.length; at++) {
@@ -153,8 +161,8 @@ export function isEnd(byte: number): boolean {
 
 function countMembers(json: Json | undefined): number {
   if (typeof json !== 'object' || json === null) return 0;
-  const inner: readonly (Json | undefined)[] = Array.isArray(json) ? json : Object.values(json);
-  let count = Array.isArray(json) ? 0 : inner.length;
-  for (const each of inner) count += countMembers(each);
+  let count = 0;
+  if (Array.isArray(json)) for (const item of json as readonly Json[]) count += countMembers(item);
+  else for (const name in json) count += 1 + countMembers((json as Readonly<Record<string, Json>>)[name]);
   return count;
 }

@@ -40,7 +40,12 @@ export class TextNumbers {
       cache[slot] === a && cache[slot + 1] === b && cache[slot + 2] === c && cache[slot + 3] === length;
     if (isKnown && length > 0) return cache[slot + 4]!;
     const id = this.#dictionary.intern(bytes.toString('utf8', start, end));
-    if (length <= maxCachedBytes) cache.set([a, b, c, length, id], slot);
+    if (length > maxCachedBytes) return id;
+    cache[slot] = a;
+    cache[slot + 1] = b;
+    cache[slot + 2] = c;
+    cache[slot + 3] = length;
+    cache[slot + 4] = id;
     return id;
   }
 }
