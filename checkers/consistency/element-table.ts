@@ -87,7 +87,8 @@ export function elementTable(
   function readAll(key: string | undefined, found: readonly Json[]): void {
     const registers = elements.of(key);
     let last: number | undefined;
-    for (const element of found) {
+    for (let i = 0; i < found.length; i++) {
+      const element = found[i] as Json;
       const register = registers.get(element) ?? elements.registerOf(key, element);
       if (register === undefined) continue;
       if (kind === 'list' && last !== undefined) {

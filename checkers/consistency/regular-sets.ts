@@ -118,8 +118,9 @@ class RegularSet {
   }
 
   read(read: number, values: readonly Json[], checkpoint: Checkpoint): void {
-    for (const value of values) {
+    for (let i = 0; i < values.length; i++) {
       checkpoint();
+      const value = values[i] as Json;
       const element = this.#element(value);
       if (element.seenBy === read) this.#report({ kind: 'duplicated', read, value });
       else this.#sawPresent(read, element);

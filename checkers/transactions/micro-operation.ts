@@ -24,13 +24,13 @@ export class TransactionError extends Error {
 }
 
 /** The accepted names, without the colon of an EDN keyword. */
-const names: Readonly<Record<string, MicroOperation['name']>> = {
-  r: 'r',
-  read: 'r',
-  append: 'append',
-  w: 'w',
-  write: 'w',
-};
+const names = { r: 'r', read: 'r', append: 'append', w: 'w', write: 'w' } as const;
+const namesBySpelling = new Map<Json | undefined, MicroOperation['name']>(
+  Object.entries(names).flatMap(([spelling, name]) => [
+    [spelling, name],
+    [`:${spelling}`, name],
+  ]),
+);
 
 /** Whether a value consists of micro-operations. An empty list may be anything. */
 export function isTransaction(value: Json | undefined): boolean {
@@ -44,27 +44,28 @@ export function isTransaction(value: Json | undefined): boolean {
   );
 }
 
-function plainName(name: string): string {
-  return name.startsWith(':') ? name.slice(1) : name;
-}
-
 /** The micro-operations of an event's value. Throws a TransactionError. */
 export function microOperations(value: Json | undefined, event: number): MicroOperation[] {
   if (!Array.isArray(value)) {
     const found = value === undefined ? 'nothing' : shortText(value);
     throw new TransactionError(event, `its value is ${found}; ${allowed}`);
   }
-  return (value as readonly Json[]).map((item) => {
-    const [name, key, result, ...rest] = Array.isArray(item) ? (item as readonly Json[]) : [];
+  const operations: MicroOperation[] = [];
+  // Iterators and callbacks are slow on the frozen arrays of a history.
+  for (let at = 0; at < value.length; at++) {
+    const item = value[at] as Json;
+    const parts = Array.isArray(item) ? (item as readonly Json[]) : [];
+    const { 0: name, 1: key, 2: result } = parts;
     const known = nameOf(name);
-    if (known === undefined || key === undefined || rest.length > 0) {
+    if (known === undefined || key === undefined || parts.length > 3) {
       throw new TransactionError(event, `it has the operation ${operationText(item)}; ${allowed}`);
     }
     if (known !== 'r' && (result === undefined || result === null)) {
       throw new TransactionError(event, `it writes no value in ${operationText(item)}; ${allowed}`);
     }
-    return { name: known, key, value: result ?? null };
-  });
+    operations.push({ name: known, key, value: result ?? null });
+  }
+  return operations;
 }
 
 /** How a reply differs from its request, apart from the results of reads; undefined if it does not. */
@@ -91,9 +92,7 @@ function isReplyTo(request: Json, reply: Json): boolean {
 }
 
 function nameOf(name: Json | undefined): MicroOperation['name'] | undefined {
-  if (typeof name !== 'string') return undefined;
-  const plain = plainName(name);
-  return Object.hasOwn(names, plain) ? names[plain] : undefined;
+  return namesBySpelling.get(name);
 }
 
 const allowed = 'expected a list of ["r", key, result], ["append", key, element] or ["w", key, value]';

@@ -33,11 +33,14 @@ export function agree(smaller: Operation, larger: Operation, put: Put): boolean 
   if (put === 'append') return few === many || few.every((value, at) => sameValue(value, many[at]));
   if (few === many && smaller !== larger) return true;
   const seen = distinctValuesRead(larger);
-  return seen.values.length === many.length && few.every((value) => seen.get(value));
+  if (seen.values.length !== many.length) return false;
+  for (let i = 0; i < few.length; i++) if (seen.get(few[i]) === undefined) return false;
+  return true;
 }
 
 export function distinctValuesRead(read: Operation): ElementMap<true> {
   const seen = new ElementMap<true>();
-  for (const value of valuesRead(read)) if (seen.get(value) === undefined) seen.add(value, true);
+  const values = valuesRead(read);
+  for (let i = 0; i < values.length; i++) if (seen.get(values[i]) === undefined) seen.add(values[i], true);
   return seen;
 }

@@ -14,7 +14,8 @@ export interface Access {
 /** Undefined if the value does not fit the call. */
 export function accessOf({ f, value }: Call): Access | undefined {
   if (f === 'read') {
-    const keys = Array.isArray(value) ? (value as readonly Json[]) : [];
+    // The methods of a copy are several times as fast as those of a frozen array.
+    const keys = Array.isArray(value) ? [...(value as readonly Json[])] : [];
     const isFit = keys.length > 0 && keys.every((key) => typeof key === 'string' || typeof key === 'number');
     return isFit ? { keys: keys.map(memberName), expected: [], written: [] } : undefined;
   }

@@ -7,8 +7,12 @@ export type Members = readonly (readonly [key: string, value: Json])[];
 /** Undefined if the value is not a map. */
 export function membersOf(value: Json | undefined): Members | undefined {
   if (value === null || typeof value !== 'object' || Array.isArray(value)) return undefined;
-  const members = Object.entries(value).filter((member): member is [string, Json] => member[1] !== undefined);
-  const [first] = members;
+  const members: [string, Json][] = [];
+  for (const name of Object.keys(value)) {
+    const member = (value as { readonly [name: string]: Json | undefined })[name];
+    if (member !== undefined) members.push([name, member]);
+  }
+  const first = members[0];
   if (members.length !== 1 || first?.[0].startsWith('edn/') !== true) return members;
   return first[0] === 'edn/map'
     ? (first[1] as readonly (readonly [Json, Json])[]).map(([key, member]) => [memberName(key), member])
