@@ -49,8 +49,11 @@ function variantsIn(history: History): ReadonlyMap<string, Variants> {
   const known = knownVariants.get(history);
   if (known !== undefined) return known;
   const byFamily = new Map<string, Variants>();
+  const keysByError = new Map<OpError, Set<string | undefined>>();
   for (const end of history.raw.errors) {
     const [error, key] = [history.error(end) as OpError, history.key(end)];
+    const keys = keysByError.getOrInsertComputed(error, () => new Set());
+    if (keys.size === keys.add(key).size) continue;
     const family = errorFamily(error, key);
     const variants: Variants = byFamily.get(family) ?? { words: new Set(), numbers: [] };
     byFamily.set(family, variants);

@@ -8,6 +8,7 @@ import {
 } from '../../checkers/formats/calls/assumed-outcomes.ts';
 import { errorText, mayBeUnanswered, meaningOf } from '../../checkers/history/error-meanings.ts';
 import type { History } from '../../checkers/history/history.ts';
+import type { OpError } from '../../checkers/history/operation.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { type Answers, answerWords } from '../../checkers/readings/questions.ts';
 import { shellWords } from '../core/process/shell-words.ts';
@@ -84,12 +85,16 @@ function shownFailures(
 
 /** The failed writes with an error that has no known meaning. */
 function obscureFailures(history: History, answers: Answers): readonly FailedWrite[] {
-  return failedWriteCompletions(history)
-    .filter((end) => {
-      const error = history.error(end);
-      return error !== undefined && history.found(end) === undefined && meaningOf(error) === undefined;
-    })
-    .map((end) => failedWrite(history, end, answers));
+  /** By error and key. A history returns one object for equal errors. */
+  const subjects = new Map<OpError, Map<string | undefined, string>>();
+  return failedWriteCompletions(history).flatMap((end) => {
+    const error = history.error(end);
+    if (error === undefined || history.found(end) !== undefined || meaningOf(error) !== undefined) return [];
+    const subject = subjects
+      .getOrInsertComputed(error, () => new Map())
+      .getOrInsertComputed(history.key(end), () => failedWrite(history, end, answers).subject);
+    return { end, error, subject };
+  });
 }
 
 /** The suspects whose outcome must be unknown for the history to be valid; none if it stays invalid. */
