@@ -41,7 +41,7 @@ export interface CheckOptions {
  * Invalid takes precedence over unknown, and unknown over valid.
  *
  * Easy keys are checked first in the calling thread, which yields to the event loop between keys. Hard keys, and the
- * rest of a large number of keys, go to worker threads. Custom and modified models consist of functions, which cannot
+ * rest of many keys that need a search, go to worker threads. Custom and modified models consist of functions, which cannot
  * be sent to a thread, so they are checked in the calling thread. `details.threads` is the number of worker threads
  * used.
  */

@@ -137,6 +137,8 @@ export class KeyQueue<State> {
  * How many configurations to search in this thread before using workers. Less work does not justify sending them the keys.
  */
 const MAX_LOCAL_CONFIGURATIONS = 1_000_000;
+/** Sending an operation to a worker takes this thread at least as long as this many configurations, so those do not count. */
+const SENDING_CONFIGURATIONS = 4;
 
 /** Maximum time between two yields to the event loop, unless a single key takes longer. */
 const YIELD_INTERVAL_MS = 10;
@@ -176,8 +178,8 @@ export async function checkInThisThread<State>(
         algorithm,
       });
       queue.record(current, keyResult);
+      configurations += Math.max(0, keyResult.configurations - SENDING_CONFIGURATIONS * current.subhistory.size);
       current = undefined;
-      configurations += keyResult.configurations;
       ms += keyResult.ms;
     }
     return false;
