@@ -63,24 +63,30 @@ function checkHistory(history: History, options: TransactionOptions, budget: Bud
 
 const unlimited: Budget = { giveUp: () => undefined };
 
+interface Scope {
+  /** Other levels may stay unknown if the requested one holds. */
+  readonly isEnough?: boolean;
+}
+
 /** The `requested` level is decided first. Without a budget there is no time limit. */
 export function checkTransactions(
   table: TransactionTable,
   requested = strongestLevel(table),
   budget = unlimited,
+  scope: Scope = {},
 ): IsolationAnalysis {
-  const analysis = checkEvents(table, requested, budget);
+  const analysis = checkEvents(table, requested, budget, scope);
   return table.hasRealTime ? analysis : withoutRealTime(analysis);
 }
 
 /** Treats the order of events as real-time order. */
-function checkEvents(table: TransactionTable, requested: Level, budget: Budget): IsolationAnalysis {
+function checkEvents(table: TransactionTable, requested: Level, budget: Budget, scope: Scope = {}): IsolationAnalysis {
   const writers = new Writers(table);
   const [repeated] = writers.repeated;
   if (repeated === undefined) {
     return table.dataType === 'lists'
       ? checkLists(table, listVersions(table, writers), requested, stopConditionOf(budget))
-      : checkRegisters(table, registerReads(table, writers), requested, stopConditionOf(budget));
+      : checkRegisters(table, registerReads(table, writers), requested, stopConditionOf(budget), scope);
   }
   const analysis = checkEvents(
     withoutKeys(table, new Set(writers.repeated.map((op) => table.opKey[op]!))),

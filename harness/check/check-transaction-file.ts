@@ -115,7 +115,7 @@ export async function checkLoadedTransactions(
       const isolation = verdictOf(
         history.withTimes(),
         changed,
-        runCheck(changed, isolationLevel(options), limit),
+        runCheck(changed, isolationLevel(options), limit, { isEnough: true }),
         options,
       );
       return withLostWrites(

@@ -32,12 +32,13 @@ const levelsInCheckOrder: readonly Level[] = [
   'snapshot-isolation',
 ];
 
-/** Only the `requested` level may use the whole budget. */
+/** Only the `requested` level may use the whole budget. With `isEnough`, no other level is decided if that one holds. */
 export function checkRegisters(
   table: TransactionTable,
   reads: RegisterReads,
   requested: Level,
   shouldStop: ShouldStop,
+  { isEnough = false } = {},
 ): IsolationAnalysis {
   const { anomalies } = reads;
   const shown = new Set(anomalies.names.flatMap((name) => weakestBrokenBy[name]));
@@ -51,7 +52,8 @@ export function checkRegisters(
   decide(target, shareOf(table, shouldStop));
   // The explanation of a weaker level says more, but the time may not last for it.
   const firstCycle = explain(target);
-  for (const level of levelsInCheckOrder) if (level !== target) decide(level, shareOf(table, shouldStop));
+  const others = isEnough && verdicts.get(target) === 'holds' ? [] : levelsInCheckOrder;
+  for (const level of others) if (level !== target) decide(level, shareOf(table, shouldStop));
   // A hard search comes last, because another level may settle it.
   const isHard = verdicts.isOpen(target);
   decide(target, shouldStop);
