@@ -56,19 +56,31 @@ interface Miss {
   readonly read: Operation;
 }
 
-/** Several explanations of a key ask for them. */
-const knownMisses = new WeakMap<
-  readonly Operation[],
-  { readonly model: unknown; readonly misses: readonly Miss[] }
->();
+type CertainAt = (read: Operation, value: Key) => number;
+
+interface Analysis {
+  readonly model: unknown;
+  readonly keys: readonly { readonly needs: Key; readonly leaves: Key }[];
+  readonly certainAt: CertainAt;
+  misses?: readonly Miss[];
+}
+
+/** Several explanations of a key ask about the same operations. */
+const analyses = new WeakMap<readonly Operation[], Analysis>();
+
+function analysisOf<State>(model: Model<State>, operations: readonly Operation[]): Analysis {
+  const known = analyses.get(operations);
+  if (known?.model === model) return known;
+  const keys = operations.map((operation) => stateKeys(model, operation));
+  const analysis = { model, keys, certainAt: certainTimes(model.key(model.init()), operations, keys) };
+  analyses.set(operations, analysis);
+  return analysis;
+}
 
 /** Each read of a value that had certainly been replaced, with the first write that it missed. */
 export function missedWrites<State>(model: Model<State>, operations: readonly Operation[]): readonly Miss[] {
-  const known = knownMisses.get(operations);
-  if (known?.model === model) return known.misses;
-  const misses = findMisses(model, operations, false);
-  knownMisses.set(operations, { model, misses });
-  return misses;
+  if (model.move === undefined) return [];
+  return (analysisOf(model, operations).misses ??= findMisses(model, operations, false));
 }
 
 /** With `lost`, only of writes that no operation observed. */
@@ -78,10 +90,9 @@ export function findMisses<State>(
   lost: boolean,
 ): readonly Miss[] {
   if (model.move === undefined) return [];
-  const keys = operations.map((operation) => stateKeys(model, operation));
+  const { keys, certainAt } = analysisOf(model, operations);
   const observations = lost ? keys.filter((_, i) => operations[i]?.result !== undefined) : [];
   const seen = new Set(observations.map(({ needs }) => needs));
-  const certainAt = certainTimes(model.key(model.init()), operations, keys);
   // Sorted by invocation. `firstDone[i]` is the write that completes first among those from `i` on.
   const writes = operations
     .filter(({ result }, i) => {
@@ -94,11 +105,14 @@ export function findMisses<State>(
     const [own, later] = [writes[i], firstDone[i + 1]];
     if (own !== undefined && later !== undefined && later.completedAt < own.completedAt) firstDone[i] = later;
   }
-  return operations.flatMap((read, i) => {
+  const misses: Miss[] = [];
+  operations.forEach((read, i) => {
     const since = certainAt(read, keys[i]?.needs);
+    if (since === Infinity) return;
     const newer = firstDone[firstIndex(writes.length, (at) => writes[at]!.invokedAt > since)];
-    return newer === undefined || newer.completedAt >= read.invokedAt ? [] : { newer, read };
+    if (newer !== undefined && newer.completedAt < read.invokedAt) misses.push({ newer, read });
   });
+  return misses;
 }
 
 /**
@@ -108,8 +122,8 @@ export function findMisses<State>(
 function certainTimes(
   initial: Key,
   operations: readonly Operation[],
-  keys: readonly { readonly needs: Key; readonly leaves: Key }[],
-): (read: Operation, value: Key) => number {
+  keys: Analysis['keys'],
+): CertainAt {
   /** By value, in the order of invocation. `allDoneAt` includes the earlier writes. */
   const writes = new Map([[initial, [{ invokedAt: -1, allDoneAt: -1 }]]]);
   const firstSeenAt = new Map<Key, number>();

@@ -91,19 +91,20 @@ function lastMissOfStore<State>(
   input: ExplanationInput<State>,
   misses: readonly Operation[],
 ): Operation | undefined {
-  const nodeCount = new Set(input.all.map(({ node }) => node)).size;
+  const allNodes = new Set<string | undefined>();
+  for (const { node } of input.all) allNodes.add(node);
   const isMiss = new Set(misses);
   const nodes = new Set<string | undefined>();
   let inRow = 0;
   let last: Operation | undefined;
-  const isShown = (): boolean => inRow > 1 && nodes.size === nodeCount;
+  const isShown = (): boolean => inRow > 1 && nodes.size === allNodes.size;
   for (const one of input.all) {
     if (isMiss.has(one)) {
       const wasShown = isShown();
       nodes.add(one.node);
       inRow++;
       if (!wasShown && (isShown() || isCas(input, one))) last = one;
-    } else if (needsOf(input, one) !== undefined) {
+    } else if (inRow > 0 && needsOf(input, one) !== undefined) {
       nodes.clear();
       inRow = 0;
     }
@@ -185,17 +186,20 @@ function survivalsOf<State>(
   const missed = new Map([[leavesOf(input, newer), newer]]);
   const rewrittenAt = new Map<StateKey, number>();
   for (const write of input.all) {
-    const value = leavesOf(input, write);
-    if (value === undefined || write.invokedAt <= newer.invokedAt) continue;
+    const value = write.invokedAt > newer.invokedAt ? leavesOf(input, write) : undefined;
+    if (value === undefined) continue;
     if (isBefore(write, lastMiss) && !missed.has(value)) missed.set(value, write);
     if (isBefore(lastMiss, write) && !rewrittenAt.has(value)) rewrittenAt.set(value, write.invokedAt);
   }
-  return input.all.flatMap((reader) => {
+  const survivals: Survival[] = [];
+  for (const reader of input.all) {
+    if (isBefore(reader, newer)) continue;
     const value = needsOf(input, reader);
     const write = missed.get(value);
-    if (write === undefined || isBefore(reader, write)) return [];
-    return reader.completedAt < (rewrittenAt.get(value) ?? Infinity) ? { write, reader } : [];
-  });
+    if (write === undefined || isBefore(reader, write)) continue;
+    if (reader.completedAt < (rewrittenAt.get(value) ?? Infinity)) survivals.push({ write, reader });
+  }
+  return survivals;
 }
 
 /** Whether the value that a cas stored was observed after all the sightings of the write that it missed. */
@@ -228,6 +232,7 @@ function missesOfHolders<State>(
   sightings: readonly Operation[],
   misses: readonly Operation[],
 ): Operation[] {
+  if (sightings.length === 0) return [];
   const { model, all, shrunk } = input;
   const [old, lost] = [needsOf(input, shrunk.culprit), leavesOf(input, newer)];
   // A node that finds a key absent may be far behind, unless it has had the old value.
