@@ -32,7 +32,8 @@ export interface ObjectType {
    */
   readonly simplify?: (operations: readonly Operation[], poll: () => void) => Subhistory<unknown>;
   /**
-   * Simpler histories, each of which is linearizable if these operations are.
+   * Histories of registers, each of which is linearizable if these operations are. Their operations keep their IDs, and none is a
+   * failed `cas`.
    * @internal
    */
   readonly projections?: (operations: readonly Operation[]) => readonly Subhistory<unknown>[];

@@ -7,6 +7,7 @@ import type { Call, Operation, Result } from '../../history/operation.ts';
 import { illegal, legal, type Model } from '../../model.ts';
 import { counter } from '../../objects/counter/counter-model.ts';
 import { list } from '../../objects/list/list-model.ts';
+import { map } from '../../objects/map/map-model.ts';
 import { queue } from '../../objects/queue/queue-model.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
 import { randomNumbers } from '../../random-numbers.ts';
@@ -76,6 +77,22 @@ const subjects: Readonly<Record<string, Subject>> = {
     model: queue(),
     calls: (value) => [{ f: 'dequeue' }, { f: 'enqueue', value }],
     resultOf: (state, { f }) => (f === 'dequeue' ? valueResult(JSON.parse(queue().describe(state))[0]) : {}),
+  },
+  'a map': {
+    model: map(),
+    seeds: 1000,
+    calls: (value, below) => [
+      { f: 'read', value: ['a', 'b'] },
+      { f: 'read', value: ['a', 'b'] },
+      { f: 'write', value: below(2) === 0 ? { a: value } : { a: value, b: value } },
+      { f: 'cas', value: { a: [value - 1 - below(2), value] } },
+    ],
+    resultOf(state, { f, value }) {
+      const members = JSON.parse(map().describe(state)) as { a?: number };
+      if (f !== 'cas' || (value as { a: number[] }).a[0] === members.a)
+        return f === 'read' ? { value: members } : {};
+      return { mismatch: true, value: members.a === undefined ? {} : { a: members.a } };
+    },
   },
   'a custom model': {
     model: stock,

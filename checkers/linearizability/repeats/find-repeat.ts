@@ -9,6 +9,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
 import { fromAnyState } from '../any-state.ts';
 import { checkSubhistory } from '../check-subhistory.ts';
+import { stateKeys } from '../shrink/direct-contradiction.ts';
 import { between } from '../shrink/subhistories.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { withRepeat } from './with-repeat.ts';
@@ -39,7 +40,15 @@ export function findRepeat<State>(
     configurationsLeft -= checked.configurations;
     return checked.decision.validity;
   };
+  const projection = invalid.model.type
+    ?.projections?.(invalid.operations())
+    .find((each) => validityOf(each) === 'invalid');
   const explains = (candidate: Operation): boolean => {
+    // The repeat of a call that failed may change a projection that the call is not in.
+    if (projection !== undefined && candidate.result?.mismatch !== true) {
+      const rest = withoutValueOf(projection, candidate);
+      if (rest === projection || (rest !== undefined && validityOf(rest) === 'invalid')) return false;
+    }
     const excerpt = (invalid.model.move === undefined ? proofWithRepeat : excerptAround)(
       invalid,
       violation,
@@ -61,6 +70,25 @@ export function findRepeat<State>(
     if (error instanceof ModelError) return undefined;
     throw error;
   }
+}
+
+/**
+ * A register without the call and the reads of its value. It is linearizable if any repeat of the call makes the register so, and needs
+ * no search if the values are unique. Undefined if another write depends on the call.
+ */
+function withoutValueOf(register: Subhistory<unknown>, { id }: Operation): Subhistory<unknown> | undefined {
+  const { model } = register;
+  const operations = register.operations();
+  const own = operations.find((each) => each.id === id);
+  if (own === undefined) return register;
+  const value = stateKeys(model, own).leaves;
+  if (value === undefined) return undefined;
+  const readers = new Set(operations.filter((each) => stateKeys(model, each).needs === value));
+  if (readers.values().some(({ call }) => !model.isObserver(call, undefined))) return undefined;
+  return subhistoryOf(
+    model,
+    operations.filter((each) => each !== own && !readers.has(each)),
+  );
 }
 
 /** A repeat that leaves the proof standing cannot help, and the proof has only a few operations. */
