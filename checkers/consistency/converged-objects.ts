@@ -13,6 +13,7 @@ import type { Json } from '../json.ts';
 import { valueText } from '../linearizability/explain/describe-operation.ts';
 import { actor, confirmed } from '../linearizability/explain/explanation.ts';
 import { amountOf, counterCalls, countRead } from '../objects/counter/amount.ts';
+import { distinctValuesRead } from '../objects/growing/calls.ts';
 import {
   Anomalies,
   type Anomaly,
@@ -21,7 +22,6 @@ import {
   objectsOf,
 } from '../objects/object-checker.ts';
 import { registerKey } from '../objects/register/register-model.ts';
-import { distinctValuesRead } from '../objects/growing/calls.ts';
 import { ElementMap } from '../objects/set/element-map.ts';
 import { followElements, setElements } from '../objects/set/set-elements.ts';
 import { isFaultActiveAtEnd } from './last-fault.ts';

@@ -178,7 +178,10 @@ export async function checkInThisThread<State>(
         algorithm,
       });
       queue.record(current, keyResult);
-      configurations += Math.max(0, keyResult.configurations - SENDING_CONFIGURATIONS * current.subhistory.size);
+      configurations += Math.max(
+        0,
+        keyResult.configurations - SENDING_CONFIGURATIONS * current.subhistory.size,
+      );
       current = undefined;
       ms += keyResult.ms;
     }

@@ -80,7 +80,12 @@ export function checkTransactions(
 }
 
 /** Treats the order of events as real-time order. */
-function checkEvents(table: TransactionTable, requested: Level, budget: Budget, scope: Scope = {}): IsolationAnalysis {
+function checkEvents(
+  table: TransactionTable,
+  requested: Level,
+  budget: Budget,
+  scope: Scope = {},
+): IsolationAnalysis {
   const writers = new Writers(table);
   const [repeated] = writers.repeated;
   if (repeated === undefined) {

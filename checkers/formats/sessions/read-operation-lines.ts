@@ -24,7 +24,13 @@ export function readOperationLines(text: string, history: ImportedHistory): void
     line++;
     const content = whole.trim();
     if (content === '' || content.startsWith('#') || content.startsWith('//')) continue;
-    const { 1: name = '', 2: key = '', 3: value = '', 4: session = '', 5: id = '' } = operation.exec(content) ?? [];
+    const {
+      1: name = '',
+      2: key = '',
+      3: value = '',
+      4: session = '',
+      5: id = '',
+    } = operation.exec(content) ?? [];
     const isWrite = name.toLowerCase() === 'w';
     const isNumber = /^\d/.test(value);
     if (name === '' || (isWrite && !isNumber))

@@ -87,9 +87,7 @@ export function withoutInitialWrites(sessions: Sessions): Sessions {
   const isInitial = first?.[1][0]?.operations.every(isZeroWrite) === true;
   const rest = isInitial ? new Map(sessions).set(first[0], first[1].slice(1)) : sessions;
   const operations = operationsOnZero(rest);
-  const reads = new Set(
-    operations.filter(({ isWrite }) => !isWrite).map(({ key }) => canonicalJson(key)),
-  );
+  const reads = new Set(operations.filter(({ isWrite }) => !isWrite).map(({ key }) => canonicalJson(key)));
   const ambiguous = operations.find((each) => isZeroWrite(each) && reads.has(canonicalJson(each.key)));
   if (ambiguous === undefined) return rest;
   throw new FormatError(

@@ -119,11 +119,7 @@ export function findMisses<State>(
  * Returns a function that tells when every write that a read may have seen had taken effect: it had completed, or it is the only
  * write of its value and had been read. Infinity if that is unknown.
  */
-function certainTimes(
-  initial: Key,
-  operations: readonly Operation[],
-  keys: Analysis['keys'],
-): CertainAt {
+function certainTimes(initial: Key, operations: readonly Operation[], keys: Analysis['keys']): CertainAt {
   /** By value, in the order of invocation. `allDoneAt` includes the earlier writes. */
   const writes = new Map([[initial, [{ invokedAt: -1, allDoneAt: -1 }]]]);
   const firstSeenAt = new Map<Key, number>();

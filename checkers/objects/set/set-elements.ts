@@ -64,11 +64,18 @@ interface Element {
  * the last read lacks have no latency, and are counted as `unpropagated`.
  */
 export function followElements(object: ObjectOperations, found: Anomalies): Map<unknown, number> | string {
-  const { history, operations } = object;
+  const { operations } = object;
   const elements = new ElementMap<Element>();
   const elementOf = (value: Json, add?: Operation): Element =>
     elements.get(value) ??
-    elements.add(value, { value, add, known: undefined, seenIn: [], isUnexpected: false, isDuplicated: false });
+    elements.add(value, {
+      value,
+      add,
+      known: undefined,
+      seenIn: [],
+      isUnexpected: false,
+      isDuplicated: false,
+    });
   const reads: Operation[] = [];
   for (const operation of operations) {
     const { call, result } = operation;
@@ -81,8 +88,10 @@ export function followElements(object: ObjectOperations, found: Anomalies): Map<
   }
 
   found.count('elements', elements.values.length);
-  for (const [number, read] of reads.entries()) {
-    for (const value of elementsRead(read.result?.value) ?? []) {
+  reads.forEach((read, number) => {
+    const values = elementsRead(read.result?.value) ?? [];
+    for (let i = 0; i < values.length; i++) {
+      const value = values[i] as Json;
       const element = elementOf(value);
       if (!element.isUnexpected && (element.add?.invokedAt ?? Infinity) > read.completedAt) {
         found.find('unexpected', () => unexpected(object, read, value));
@@ -96,11 +105,21 @@ export function followElements(object: ObjectOperations, found: Anomalies): Map<
       element.seenIn.push(number);
       if (element.known === undefined || element.known.completedAt > read.completedAt) element.known = read;
     }
-  }
+  });
+  return classifyElements(object, elements.values, reads, found);
+}
 
+/** Returns the latencies. */
+function classifyElements(
+  object: ObjectOperations,
+  elements: readonly Element[],
+  reads: readonly Operation[],
+  found: Anomalies,
+): Map<unknown, number> {
+  const { history } = object;
   const finalIndex = timedOutFinalPhase(history) ?? Infinity;
   const latencies = new Map<unknown, number>();
-  for (const element of elements.values) {
+  for (const element of elements) {
     const { known, seenIn } = element;
     const id = registerKey(element.value);
     if (known === undefined) {

@@ -24,8 +24,9 @@ export class Pieces {
 
   constructor(operations: readonly Operation[]) {
     const rowsByText = new Map<string, number[]>();
-    for (const [row, { call }] of operations.entries())
+    operations.forEach(({ call }, row) => {
       if (call.f !== 'get') pushTo(rowsByText, call.value as string, row);
+    });
     this.#root = { pieces: Array.from(rowsByText, ([text, rows]) => ({ text, rows })) };
   }
 

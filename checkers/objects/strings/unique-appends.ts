@@ -26,7 +26,10 @@ function orderAt(operations: readonly Operation[], initial: string, end: number,
   const sources = new Sources(operations, initial, poll);
   const { invoked, completed } = positionsOf(operations);
   let isAmbiguous = false;
-  for (const [row, operation] of operations.entries()) {
+  const leaves = new Int32Array(operations.length);
+  for (let row = 0; row < operations.length; row++) {
+    const operation = operations[row] as Operation;
+    leaves[row] = operation.call.f === 'get' ? NONE : stateAfter(row);
     if (operation.call.f !== 'get' || operation.completedAt > end) continue;
     const outcome = sources.trace(row);
     if (outcome === 'impossible') return operation.invokedAt;
@@ -35,7 +38,6 @@ function orderAt(operations: readonly Operation[], initial: string, end: number,
     completed[row] = NEVER;
     isAmbiguous = true;
   }
-  const leaves = Int32Array.from(operations, ({ call }, row) => (call.f === 'get' ? NONE : stateAfter(row)));
   const moves = { needs: sources.needs, leaves, invoked, completed, states: operations.length + 1 };
   const order = orderUntil(moves, end + 1);
   return isAmbiguous && typeof order !== 'number' ? 'unclear' : order;
@@ -68,10 +70,11 @@ class Sources {
   readonly #pieces: Pieces;
   readonly #putStartBefore: (position: number) => number;
   /** By row, the whole string after an append that a get shows. */
-  readonly #stringAfter = new Map<number, string>();
+  readonly #stringAfter: (string | undefined)[];
 
   constructor(operations: readonly Operation[], initial: string, poll: Poll) {
     this.needs = new Int32Array(operations.length).fill(NONE);
+    this.#stringAfter = new Array<undefined>(operations.length).fill(undefined);
     this.#operations = operations;
     this.#initial = initial;
     this.#poll = poll;
@@ -89,7 +92,7 @@ class Sources {
       // The result has this append twice.
       if (this.needs[append.row] !== NONE) return 'impossible';
       this.needs[append.row] = state;
-      this.#stringAfter.set(append.row, text.slice(0, append.rest.start));
+      this.#stringAfter[append.row] = text.slice(0, append.rest.start);
       state = stateAfter(append.row);
     }
     this.needs[get] = state;
@@ -119,7 +122,7 @@ class Sources {
           const { call, invokedAt, completedAt } = this.#operations[row] as Operation;
           if (invokedAt > get.completedAt) return;
           if (completedAt < replacedBefore) continue;
-          const known = call.f === 'put' ? call.value : this.#stringAfter.get(row);
+          const known = call.f === 'put' ? call.value : this.#stringAfter[row];
           if (known === before) splits.push({ state: stateAfter(row), tail: rest });
           if (known !== undefined) continue;
           const count = (arrivals.get(start) ?? 0) + 1;

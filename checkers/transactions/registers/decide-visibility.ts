@@ -100,8 +100,8 @@ class VisibilityCheck {
 
   /** Adds the corrections that the order needs. Returns a decision only if the check ends here. */
   #examine(order: Int32Array): LevelDecision | undefined {
-    const { isWrite, opKey, firstOp } = this.#table;
-    const { source, committed } = this.#reads;
+    const { firstOp } = this.#table;
+    const { committed } = this.#reads;
     this.#position = positionsIn(order);
     this.#newest.fill(-1);
     const visibility = this.#rules.visibilityIn(this.#position);
@@ -119,13 +119,19 @@ class VisibilityCheck {
         const writer = this.#addCorrections(t, visibility);
         if (writer >= 0) return { verdict: 'broken', findRows: () => this.#rowsOfMiss(t, writer) };
       }
-      for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
-        if (isWrite[op] === 0 || source[op] === SKIP) continue;
-        this.#older[op] = this.#newest[opKey[op]!]!;
-        this.#newest[opKey[op]!] = op;
-      }
+      this.#applyWrites(t);
     }
     return undefined;
+  }
+
+  #applyWrites(t: number): void {
+    const { isWrite, opKey, firstOp } = this.#table;
+    const { source } = this.#reads;
+    for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
+      if (isWrite[op] === 0 || source[op] === SKIP) continue;
+      this.#older[op] = this.#newest[opKey[op]!]!;
+      this.#newest[opKey[op]!] = op;
+    }
   }
 
   /** The lowest position of a write that a read of `t` missed; `current` if there is none. */

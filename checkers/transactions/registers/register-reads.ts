@@ -27,7 +27,12 @@ export function registerReads(table: TransactionTable, writers = new Writers(tab
   const transactionOf = new Int32Array(opCount);
   const committed = new Uint8Array(size);
   const lastWrite = new Int32Array(keys).fill(-1);
-  for (let t = 0; t < size; t++) {
+  const lastOp = new Int32Array(keys).fill(-1);
+  for (let t = 0; t < size; t++) noteWrites(t);
+  for (let t = 0; t < size; t++) if (status[t] === OK) traceReads(t);
+  return { source, transactionOf, committed, anomalies };
+
+  function noteWrites(t: number): void {
     if (status[t] === OK) committed[t] = 1;
     const start = firstOp[t]!;
     for (let op = start; op < firstOp[t + 1]!; op++) {
@@ -38,9 +43,8 @@ export function registerReads(table: TransactionTable, writers = new Writers(tab
       lastWrite[key] = op;
     }
   }
-  const lastOp = new Int32Array(keys).fill(-1);
-  for (let t = 0; t < size; t++) {
-    if (status[t] !== OK) continue;
+
+  function traceReads(t: number): void {
     const start = firstOp[t]!;
     for (let op = start; op < firstOp[t + 1]!; op++) {
       const key = opKey[op]!;
@@ -58,7 +62,6 @@ export function registerReads(table: TransactionTable, writers = new Writers(tab
       if (value !== NIL) source[op] = sourceOf(op, t);
     }
   }
-  return { source, transactionOf, committed, anomalies };
 
   function sourceOf(read: number, t: number): number {
     const key = opKey[read]!;

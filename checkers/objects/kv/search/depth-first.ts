@@ -71,7 +71,8 @@ export function depthFirst(
       if (jumpsBack) blamed = choice.blamed = new Set([...choice.blamed, ...blamed]);
       while (choice.tried < choice.moves.length) {
         const move = choice.moves[choice.tried++] as Move;
-        if (!jumpsBack || touches(move.step, blamed) || servesList(move, blamed, at, transitions)) return move;
+        if (!jumpsBack || touches(move.step, blamed) || servesList(move, blamed, at, transitions))
+          return move;
       }
       failed.set(at.urgent, (failed.get(at.urgent) ?? new Map()).set(at.fingerprint(), blamed));
       failures++;
