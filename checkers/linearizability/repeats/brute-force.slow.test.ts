@@ -80,7 +80,6 @@ const subjects: Readonly<Record<string, Subject>> = {
   },
   'a map': {
     model: map(),
-    seeds: 1000,
     calls: (value, below) => [
       { f: 'read', value: ['a', 'b'] },
       { f: 'read', value: ['a', 'b'] },
