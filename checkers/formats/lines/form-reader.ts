@@ -45,7 +45,7 @@ export class FormReader {
   readonly #spansLines: boolean;
   readonly #convert: Convert;
   /** By a hash of their bytes: recent texts, and their dictionary numbers. Unlike a Map, this needs no hash of each new string. */
-  readonly #cachedTexts = new Array<string | undefined>(cacheSlots).fill(undefined);
+  readonly #cachedTexts = Array.from<string | undefined>({ length: cacheSlots });
   readonly #cachedIds = new Int32Array(cacheSlots);
   /** Where the last form ended. */
   end = 0;
@@ -161,8 +161,8 @@ export function isEnd(byte: number): boolean {
 
 function countMembers(json: Json | undefined): number {
   if (typeof json !== 'object' || json === null) return 0;
-  let count = 0;
-  if (Array.isArray(json)) for (const item of json as readonly Json[]) count += countMembers(item);
-  else for (const name in json) count += 1 + countMembers((json as Readonly<Record<string, Json>>)[name]);
+  const inner: readonly (Json | undefined)[] = Array.isArray(json) ? json : Object.values(json);
+  let count = Array.isArray(json) ? 0 : inner.length;
+  for (const each of inner) count += countMembers(each);
   return count;
 }

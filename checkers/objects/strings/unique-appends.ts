@@ -74,7 +74,7 @@ class Sources {
 
   constructor(operations: readonly Operation[], initial: string, poll: Poll) {
     this.needs = new Int32Array(operations.length).fill(NONE);
-    this.#stringAfter = new Array<undefined>(operations.length).fill(undefined);
+    this.#stringAfter = operations.map(() => undefined);
     this.#operations = operations;
     this.#initial = initial;
     this.#poll = poll;
