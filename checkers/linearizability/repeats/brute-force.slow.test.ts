@@ -80,6 +80,7 @@ const subjects: Readonly<Record<string, Subject>> = {
   },
   'a map': {
     model: map(),
+    seeds: 700,
     calls: (value, below) => [
       { f: 'read', value: ['a', 'b'] },
       { f: 'read', value: ['a', 'b'] },
