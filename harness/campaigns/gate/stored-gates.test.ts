@@ -44,3 +44,9 @@ it('opens a gate with the levels of its omissions and the parts of its opening',
   );
   expect(JSON.stringify(gate.campaign)).toContain('"opening":["power loss"]');
 });
+
+it('opens a gate whose test lists its own gaps', async () => {
+  const { conclusion, omissions } = concludeGate(await stored('gate-with-items'), today);
+  expect(conclusion).toBe('valid');
+  expect(omissions).toContainEqual(expect.objectContaining({ kind: 'rule', name: 'old-term-committed' }));
+});
