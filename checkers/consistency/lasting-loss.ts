@@ -2,7 +2,7 @@
 // so data is lost only if it is still missing after another write.
 
 import type { Counterexample } from '../counterexample.ts';
-import { faultCalls, phases } from '../faults/fault-spans.ts';
+import { type FaultCall, faultCalls, phases } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import { isRead } from '../history/reads.ts';
@@ -19,15 +19,23 @@ export function hasLastingLoss(history: History, violations: readonly Counterexa
 
 type Loss = Pick<Counterexample, 'shape' | 'operations' | 'culprit'>;
 
+interface Scope {
+  /** Only operations that began before this index count. */
+  readonly end?: number | undefined;
+  /** For grounds to suspect a loss, which prove nothing: a write before the first miss counts too, and only a kill voids it. */
+  readonly isSuspicion?: boolean;
+}
+
 export function isGoneAfterWrite(history: History, loss: Loss, end?: number): boolean {
-  return missesAfterWrite(history, loss, end).some(() => true);
+  return missesAfterWrite(history, loss, { end }).some(() => true);
 }
 
 /**
  * The operations that show the data still gone after another write, in order. That write may go to any key. A fault between it and
- * the read voids it, because the leader may be new again. Only operations that began before `end` count.
+ * the read voids it, because the leader may be new again.
  */
-export function* missesAfterWrite(history: History, loss: Loss, end = history.length): Generator<Operation> {
+export function* missesAfterWrite(history: History, loss: Loss, scope: Scope): Generator<Operation> {
+  const { end = history.length, isSuspicion = false } = scope;
   const miss = loss.operations.find(({ id }) => id === loss.culprit);
   if (miss === undefined) return;
   if (isWrite(miss)) yield miss;
@@ -37,10 +45,7 @@ export function* missesAfterWrite(history: History, loss: Loss, end = history.le
   );
   const storedAt = Math.max(-1, ...missed.map(({ completedAt }) => completedAt));
   const finalIndex = phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
-  const faults = faultCalls(history).filter(
-    ({ outcome: { status, evidence } }) =>
-      status !== 'skipped' && (evidence.targets ?? evidence.nodes ?? evidence.links) !== undefined,
-  );
+  const faults = faultCalls(history).filter(isSuspicion ? isKill : hasStruck);
   let lastWrite = -1;
   for (let index = storedAt + 1; index < end; index++) {
     if (history.isNemesis(index)) continue;
@@ -60,10 +65,18 @@ export function* missesAfterWrite(history: History, loss: Loss, end = history.le
       continue;
     }
     // Until the cluster has settled, a write before the first miss may have gone to the old leader.
-    if (!isRepeat || lastWrite <= (id > finalIndex ? storedAt : miss.completedAt)) continue;
+    if (!isRepeat || lastWrite <= (isSuspicion || id > finalIndex ? storedAt : miss.completedAt)) continue;
     if (faults.every((fault) => fault.completion < lastWrite || fault.index > operation.completedAt))
       yield operation;
   }
+}
+
+function hasStruck({ outcome: { status, evidence } }: FaultCall): boolean {
+  return status !== 'skipped' && (evidence.targets ?? evidence.nodes ?? evidence.links) !== undefined;
+}
+
+export function isKill({ outcome }: FaultCall): boolean {
+  return Object.values(outcome.evidence.nodes ?? {}).some(({ now }) => now === 'dead');
 }
 
 /** Whether the operation is known to have changed the store. */

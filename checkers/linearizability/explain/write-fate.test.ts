@@ -86,6 +86,11 @@ it.each([
     'lost-write',
   ],
   [
+    'that write may come before the first miss',
+    `n1 write 1; n1 read 1; restart; n1 write 9 other; ${everywhere('read')}; n1 delete; n1 read`,
+    'lost-write',
+  ],
+  [
     'a follower may hear of that write late',
     `n1 write 1; n2 read; ${everywhere('read 1')}; restart; ${everywhere('read')}; n1 write 9 other; n2 read; n1 write 2`,
     'stale-read',

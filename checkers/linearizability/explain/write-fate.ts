@@ -1,7 +1,7 @@
 // Tells a write that is lost from one that a stale read missed. The last reads of the old value decide: a replica that lagged
 // earlier says nothing about a loss that came later.
 
-import { missesAfterWrite } from '../../consistency/lasting-loss.ts';
+import { isKill, missesAfterWrite } from '../../consistency/lasting-loss.ts';
 import { maxOf, minOf } from '../../extremes.ts';
 import { faultCalls, phases } from '../../faults/fault-spans.ts';
 import type { History } from '../../history/history.ts';
@@ -66,8 +66,8 @@ function mayLagAfterRestart<State>(
   const misses = missesOf(input, newer);
   const [firstMiss = first] = misses;
   const loss = { shape: 'lost-write', operations: [newer, firstMiss], culprit: firstMiss.id } as const;
-  const end = (misses.at(-1) ?? last).invokedAt + 1;
-  const lasting = new Set(missesAfterWrite(history, loss, end).map(({ id }) => id));
+  const scope = { end: (misses.at(-1) ?? last).invokedAt + 1, isSuspicion: true };
+  const lasting = new Set(missesAfterWrite(history, loss, scope).map(({ id }) => id));
   const settled = notBefore(misses, first).filter(({ id }) => lasting.has(id));
   return !isGoneEverywhere(input, settled);
 }
@@ -75,10 +75,7 @@ function mayLagAfterRestart<State>(
 /** Whether a fault ended a process between the write and the read. */
 function isAfterKill(history: History, write: Operation, read: Operation): boolean {
   return faultCalls(history).some(
-    ({ index, completion, outcome }) =>
-      completion > write.invokedAt &&
-      index < read.completedAt &&
-      Object.values(outcome.evidence.nodes ?? {}).some(({ now }) => now === 'dead'),
+    (fault) => isKill(fault) && fault.completion > write.invokedAt && fault.index < read.completedAt,
   );
 }
 
