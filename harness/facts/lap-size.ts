@@ -3,7 +3,7 @@
 import { traitsOf } from '../core/environment-traits.ts';
 import type { PlanSummary } from './plan-summary.ts';
 
-const minCalls = 48;
+export const minLapCalls = 48;
 const minBursts = 6;
 /** In real time, a low rate makes a lap smaller instead of longer, down to `minRealBursts`. */
 const maxRealSeconds = 5;
@@ -21,7 +21,7 @@ export function lapSize({
   rate,
   environment,
 }: Pick<PlanSummary, 'concurrency' | 'rate' | 'environment'>): LapSize {
-  const bursts = Math.max(minBursts, Math.ceil(minCalls / clients));
+  const bursts = Math.max(minBursts, Math.ceil(minLapCalls / clients));
   const maxBursts = traitsOf(environment).hasVirtualTime
     ? Infinity
     : Math.max(minRealBursts, Math.floor((maxRealSeconds * rate) / clients));

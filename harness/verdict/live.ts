@@ -15,6 +15,7 @@ export { excuseExit, excuseOutage } from './excuses/excuses.ts';
 export { isCompletion, isRecycling } from './excuses/exit-excuses.ts';
 export { outagesBefore } from './excuses/service-outages.ts';
 export { isSampleComplete } from './laps/compare-laps.ts';
+export { commonErrorsIn } from './laps/errors.ts';
 export { isStalled } from './laps/is-stalled.ts';
 export { awaitsCalls, hasRecovered, pendingAtEnd, stalledWrite } from './laps/pending.ts';
 export { readOnlyNodes } from './laps/read-only-nodes.ts';

@@ -1,6 +1,7 @@
 // The one comparison of error rates. The warm-up is small, so it only decides whether to go on. Only a control run, which makes as many
 // calls as the sample, can convict. Pure.
 
+import { minLapCalls } from '../../facts/lap-size.ts';
 import { errorsIn, type Share, shareOf, type Tally } from '../../facts/tally.ts';
 import { hasClearlyRisen } from './compare-shares.ts';
 
@@ -47,4 +48,12 @@ function shareOfWorstNode(tally: Tally, error: string): Share {
     (a, b) => b.errors / b.calls - a.errors / a.calls,
   );
   return worst;
+}
+
+/** The errors that most laps have. A rarer one stays new to a campaign's later trials, so that it cannot hide a rise. */
+export function commonErrorsIn(sample: Tally): readonly string[] {
+  return errorsIn(sample).filter((error) => {
+    const { errors, calls } = shareOf(sample, error);
+    return errors > 1 && errors * minLapCalls >= calls;
+  });
 }

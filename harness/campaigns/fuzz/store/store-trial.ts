@@ -16,7 +16,6 @@ import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { isCoverage } from '../../../facts/assertions.ts';
-import { errorsIn } from '../../../facts/tally.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { readLeaders } from '../../../run-directory/leaders-file.ts';
@@ -24,6 +23,7 @@ import { readSavedAssertions, readSavedRun, type SavedRun } from '../../../run-d
 import { makeRunDirectory, openRunDirectory } from '../../../run-directory/run-directory.ts';
 import { readStatusLines } from '../../../run-directory/status-file.ts';
 import { checkLabel } from '../../../terminal/run-status.ts';
+import { commonErrorsIn } from '../../../verdict/live.ts';
 import {
   isNamedIn,
   onePerSignature,
@@ -192,7 +192,7 @@ async function trialOf(
     const saved = await readSavedRun(directory);
     return {
       line: { ...line, ...validOutcome(saved) },
-      controlErrors: errorsIn(saved.control?.calls?.closing ?? []),
+      controlErrors: commonErrorsIn(saved.control?.calls?.closing ?? []),
       saveRun: async (to) => saveChecked(to, await check()),
       ...observed,
     };
