@@ -100,7 +100,7 @@ export interface StoreTrial extends FinishedTrial, Pick<Execution, 'diskCalls' |
   readonly problem?: HarnessProblem;
   /** It or a rerun has a violation that its config does not continue after. */
   readonly hasNewViolation?: boolean;
-  /** The kinds of errors that its control run had, if the trial is valid. */
+  /** The common errors of its control run, if the trial is valid. */
   readonly controlErrors?: readonly string[];
   /** Absent if the trial left no run. */
   readonly readRun?: () => Promise<SavedRun & WatchedRun>;
