@@ -52,7 +52,7 @@ const events: Readonly<Record<string, RegExp>> = {
   'stops-on-io-error': /cannot write the log/,
 } satisfies Partial<Record<Bug | Habit, RegExp>>;
 
-/** The events that the result lists neither as a violation nor as excused. */
+/** The events that the result lists neither as a violation, nor as excused, nor in the reason for a gap. */
 export function hiddenEvents({ fired, result }: Observation): readonly string[] {
   const listed = JSON.stringify(listedIn(result));
   return fired.filter((name) => events[name]?.test(listed) === false);
@@ -63,7 +63,7 @@ function listedIn(json: Json | undefined): readonly (Json | undefined)[] {
   if (!isJsonObject(json)) return [];
   if (json['status'] === 'violated') return [json];
   return Object.entries(json).flatMap(([key, value]) =>
-    ['violations', 'findings', 'excused'].includes(key) ? [value] : listedIn(value),
+    ['violations', 'findings', 'excused', 'omissions'].includes(key) ? [value] : listedIn(value),
   );
 }
 
