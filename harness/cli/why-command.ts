@@ -155,7 +155,8 @@ async function minimize(given: Arguments): Promise<WhyResult> {
     const reason = changed.length === 0 ? '' : ` (changed: ${singleLine(changed.join(', '))})`;
     status.print(`The exact run no longer has the violation${reason}, so other seeds are tried.`);
   }
-  const options = { config: withoutSchedule(config), rerunner, repeat: counted, signal, onStep };
+  const fallbacks = args.signature === undefined ? otherSignatures(run) : [];
+  const options = { config: withoutSchedule(config), rerunner, repeat: counted, fallbacks, signal, onStep };
   const answer = await explainInexactRun(run, options);
   if (answer === undefined)
     return notSeenAgain(question, rerunner.finishedRuns, directory, interruption.by() !== undefined);
@@ -163,7 +164,7 @@ async function minimize(given: Arguments): Promise<WhyResult> {
     answer.count.runs > 0
       ? failureRateText(answer.count)
       : `${stopText(interruption.signal.aborted)} before these steps could be confirmed.`;
-  const notes = [rate, answer.faultNeed ?? []].flat();
+  const notes = [fallbackNote(run, answer.fallback), rate, answer.faultNeed ?? []].flat();
   const shown = await collectParagraphs(answer, evidence);
   const repeat = isExact ? undefined : await prepareRepeat(answer.smallest, join(directory, 'smallest'));
   await printMinimized(question, answer.directory, { ...answer.cause, notes, evidence: shown }, repeat);
@@ -208,10 +209,20 @@ async function readInvalidRun(path: string, signature: string | undefined): Prom
   return focused(run, signature);
 }
 
+function otherSignatures(run: FocusedRun): readonly string[] {
+  return signaturesIn(run).filter((signature) => signature !== signatureOf(mainViolation(run) ?? {}));
+}
+
+function fallbackNote(run: FocusedRun, fallback: string | undefined): readonly string[] {
+  if (fallback === undefined) return [];
+  const wanted = signatureOf(mainViolation(run) ?? {});
+  return [singleLine(`No rerun repeated "${wanted}", so these steps lead to the run's "${fallback}".`)];
+}
+
 /** Says which violation is minimized, if the run has several. */
 function choiceLines(run: FocusedRun): readonly string[] {
   const chosen = mainViolation(run);
-  const others = signaturesIn(run).filter((signature) => signature !== signatureOf(chosen ?? {}));
+  const others = otherSignatures(run);
   if (chosen === undefined || others.length === 0) return [];
   return [
     `Following ${singleLine(signatureOf(chosen))}. To follow another violation of this run, add:`,

@@ -1,3 +1,6 @@
+import { mkdtempDisposable, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { budget, compose } from '../../../checkers/checker.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
@@ -84,6 +87,32 @@ it('reruns with other seeds fail fast only if the run has no other violation', a
   };
   expect(await failsFast(await crashedTwice())).toBe(false);
   expect(await failsFast(await scriptedRun(['n1 write x 1', 'n1 read x 7']))).toBe(true);
+});
+
+it.each([
+  ['goes on with the violation that repeats', ['crash: panic: torn'], 'crash: panic: torn'],
+  ['follows no other violation without a fallback', [], undefined],
+])('a search whose violation does not repeat %s', async (_, fallbacks, expected) => {
+  const run = await crashedTwice();
+  const exit = { node: 'n1', code: 2, signal: null, time: 2e9, lastWords: 'panic: torn' };
+  const result = await compose({ crashes: crashChecker([exit], ['n1']) }).check(run.history, budget({}));
+  const verdict = { ...run.verdict, conclusion: 'violation' } as const;
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'faultline-why-'));
+  await writeFile(join(directory.path, 'run.json'), '{}');
+  const rerun = {
+    outcome: 'violation',
+    directory: directory.path,
+    run: { ...run, result, verdict },
+  } as const;
+  const answer = await explainInexactRun(focused(run, 'crash: Error in apply (a.js:3)'), {
+    rerunner: { run: async () => rerun, saveVariant: async () => 'faults.json' },
+    config: { workload: 'register' },
+    repeat: 1,
+    fallbacks,
+    signal: new AbortController().signal,
+    onStep() {},
+  });
+  expect([answer?.fallback, answer?.violation?.signature]).toEqual([expected, expected]);
 });
 
 it('follows the violation that is named, and lists the others for a wrong name', async () => {

@@ -4,6 +4,7 @@
 import assert from 'node:assert';
 import { plural } from '../../../../checkers/plural.ts';
 import type { CauseSteps } from '../../../../reports/model/cause/cause-sentence.ts';
+import { singleLine } from '../../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { clientNodes } from '../../../core/roles.ts';
 import type { PlanSummary } from '../../../facts/plan-summary.ts';
@@ -12,7 +13,8 @@ import type { FaultRecording } from '../../../plan/faults/fault-recording.ts';
 import { withoutIdleTime } from '../../../plan/faults/shorter-recording.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { isWrongResult } from '../../runner/attempt.ts';
-import { type FocusedRun, mainViolation, signaturesIn } from '../../runner/main-violation.ts';
+import { type FocusedRun, focused, mainViolation, signaturesIn } from '../../runner/main-violation.ts';
+import type { Rerun } from '../execute-rerun.ts';
 import { faultCountText } from '../fault-count.ts';
 import { type FaultFreeReruns, faultNeedText, withRerun } from '../fault-need.ts';
 import {
@@ -52,6 +54,8 @@ export interface InexactOptions {
   readonly config: SavedConfig;
   /** How many times to rerun the result. */
   readonly repeat: number;
+  /** The signatures of the run's other violations that may be explained instead, if they repeat and the wanted one does not. */
+  readonly fallbacks?: readonly string[];
   readonly signal: AbortSignal;
   readonly onStep: (text: string) => void;
 }
@@ -61,6 +65,8 @@ export interface InexactAnswer extends Answer {
   readonly cause: CauseSteps;
   /** How often the result failed. It has no runs if the search ended before it could count that. */
   readonly count: FailureCount;
+  /** The signature of the violation that is explained instead of the wanted one. */
+  readonly fallback?: string;
 }
 
 interface Reproduction extends FailingVariant {
@@ -75,7 +81,7 @@ export async function explainInexactRun(
 ): Promise<InexactAnswer | undefined> {
   const attempts = new Attempts(original, options);
   const first = await attempts.reproduce();
-  if (first === undefined) return undefined;
+  if (first === undefined) return explainFallback(original, attempts.findFallback(), options);
   options.onStep(`so far: ${violationSentence(attempts.focus(first.run), false)}`);
   const minimized = first.schedule.script
     ? { smallest: first, hasTriedEachFault: false }
@@ -101,12 +107,25 @@ export async function explainInexactRun(
   return { ...answer, smallest, cause: violationSteps(run, true), count };
 }
 
+async function explainFallback(
+  original: FocusedRun,
+  fallback: string | undefined,
+  options: InexactOptions,
+): Promise<InexactAnswer | undefined> {
+  if (fallback === undefined) return undefined;
+  options.onStep(`only another violation repeats, so the search follows it: ${singleLine(fallback)}`);
+  const answer = await explainInexactRun(focused(original, fallback), { ...options, fallbacks: [] });
+  return answer && { ...answer, fallback };
+}
+
 /** Tries schedules for the search, and remembers what the reruns have shown. */
 class Attempts {
   faultFree: FaultFreeReruns = { runs: 0 };
   /** Whether the search ended during a try with other faults. */
   wasCutShort = false;
   #tries = defaultTries;
+  /** How many reruns had each fallback, and not the wanted violation. */
+  readonly #fallbackCounts = new Map<string, number>();
   readonly #original: FocusedRun;
   readonly #options: InexactOptions;
   readonly #faults: FaultRecording;
@@ -134,8 +153,14 @@ class Attempts {
       const failure = await this.attempt({ ...whole, script }, 'the operations of the original run');
       if (failure !== undefined) return failure;
     }
+    if (this.findFallback() !== undefined) return undefined;
     this.#tries = extendedTries;
     return this.attempt(whole, 'all faults again');
+  }
+
+  /** The fallback that has repeated most often. */
+  findFallback(): string | undefined {
+    return [...this.#fallbackCounts].toSorted(([, a], [, b]) => b - a)[0]?.[0];
   }
 
   async attempt(schedule: Schedule, step: string, stage?: Stage): Promise<Reproduction | undefined> {
@@ -148,6 +173,7 @@ class Attempts {
     if (runs > 0)
       onStep(`${step}: ${failure ? 'reproduced' : describeMisses(misses)} (${plural(runs, 'run')})`);
     if (failure !== undefined) return { ...failure, fromMs: spanOfViolation(this.#original).fromMs };
+    for (const miss of misses) this.#countFallbacks(miss);
     if (stage === 'faults' && signal.aborted) this.wasCutShort = true;
     if (schedule.injections.length === 0)
       for (const miss of misses)
@@ -188,6 +214,13 @@ class Attempts {
 
   recordFaults(schedule: Schedule): FaultRecording {
     return withoutIdleTime(toRecording(schedule, this.#faults));
+  }
+
+  #countFallbacks(miss: Rerun): void {
+    if (miss.outcome !== 'violation') return;
+    for (const signature of this.#options.fallbacks ?? [])
+      if (hasViolationOf(focused(this.#original, signature), miss.run))
+        this.#fallbackCounts.set(signature, (this.#fallbackCounts.get(signature) ?? 0) + 1);
   }
 
   async #attemptScript(variant: Variant, step: string): Promise<Reproduction | undefined> {
