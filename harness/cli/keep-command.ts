@@ -1,46 +1,32 @@
 // `faultline keep`: saves a violation as a small file in the user's repository, which the gate reruns as a
 // regression test.
 
-import { existsSync, rmSync } from 'node:fs';
-import { mkdir, realpath, writeFile } from 'node:fs/promises';
-import { basename, dirname, join, relative } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, relative } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
 import { durationText } from '../../checkers/time-text.ts';
 import { safeLine } from '../../reports/text/safe-text.ts';
-import { readTrial, type SavedTrial, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
-import { runTrial } from '../campaigns/fuzz/register/trial/run-trial.ts';
-import { faultsIn } from '../campaigns/fuzz/register/trial/saved-faults.ts';
-import { testsOfFinding } from '../campaigns/gate/findings/finding-tests.ts';
-import { findingPath, findingsDirectory } from '../campaigns/gate/findings/findings-directory.ts';
-import { measureFinding } from '../campaigns/gate/findings/measure-finding.ts';
+import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
+import { findingsDirectory, newFindingPath } from '../campaigns/gate/findings/findings-directory.ts';
 import { maxTries, passChanceText, type Reproduction, triesFor } from '../campaigns/gate/findings/tries.ts';
-import { configFromHere } from '../campaigns/gate/system-from-here.ts';
-import { reproducesKinds, signatureOf } from '../campaigns/runner/attempt.ts';
-import { today } from '../campaigns/runner/expected-violations.ts';
-import { findingName } from '../campaigns/runner/finding-name.ts';
-import { focused, mainViolation } from '../campaigns/runner/main-violation.ts';
-import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
-import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
-import { trustedConfig } from '../campaigns/why/replay/trusted-config.ts';
-import { causeFile } from '../campaigns/why/save-cause.ts';
-import { defined } from '../core/defined.ts';
+import { bestForm } from '../campaigns/keep/choose-form.ts';
+import { type FindingForm, scheduleForm, trialForm } from '../campaigns/keep/finding-form.ts';
+import {
+  defaultName,
+  findMinimizedRun,
+  isMinimized,
+  readFindingToKeep,
+  readTrialToKeep,
+} from '../campaigns/keep/finding-to-keep.ts';
+import { type MeasuredForm, type Measurement, measureForms } from '../campaigns/keep/measure-forms.ts';
+import { reproducesKinds } from '../campaigns/runner/attempt.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
 import { nanosPerSecond } from '../core/time/clock.ts';
-import { readJsonc } from '../plan/config/read-jsonc.ts';
-import { without, withoutSchedule } from '../plan/config/saved-config.ts';
-import { testOfRun } from '../plan/config/test-of-run.ts';
-import {
-  configOfFinding,
-  findingText,
-  type KeptFinding,
-  parseFinding,
-} from '../plan/faults/saved-finding.ts';
-import { toCommand } from '../plan/flags/config-command.ts';
+import { timeoutSignal } from '../core/time/run-time.ts';
+import { durationMs } from '../plan/flags/duration.ts';
 import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
-import { isOfRunningNodes } from '../plan/running-cluster.ts';
-import { minimizedFile, readMinimized } from '../run-directory/explanation.ts';
 import { createSeriesDirectory } from '../run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printProse } from '../terminal/runnable-commands.ts';
@@ -50,161 +36,115 @@ import { enterProject } from './arguments/results-directory.ts';
 import type { KeepArguments } from './arguments/run-arguments.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 
-/** The most runs that measure how often a finding reproduces, unless `--tries` is given. */
+/** The most runs that measure how often one form reproduces, unless `--tries` is given. */
 const maxMeasuredRuns = 100;
+/** Canceling a run takes time too, so the measurement ends before the budget does. */
+const maxReserveMs = 15_000;
+
+type Candidates = Pick<Measurement, 'tries' | 'isFailure'> & { readonly forms: readonly FindingForm[] };
 
 export async function keepCommand(given: KeepArguments): Promise<number> {
   const args = enterProject(given);
+  const budgetMs = durationMs('time-budget', args['time-budget']);
+  const timeout = timeoutSignal(budgetMs - Math.min(budgetMs / 4, maxReserveMs));
   const tries = args.tries === undefined ? undefined : integerInRange('tries', args.tries, 1, maxTries);
-  const directory = findingsDirectory(process.cwd());
-  const run = await smallestRun(await chosenRun(args), args);
-  const name = args.name ?? (await defaultName(run, args));
-  const path = findingPath(directory, name);
-  const shownPath = relative(process.cwd(), path);
-  if (existsSync(path))
-    throw new UsageError(`--name: ${shownPath} already exists; choose another name, or remove the file`);
+  const findings = findingsDirectory(process.cwd());
+  const project = dirname(findings);
+  const original = await chosenRun(args);
+  const run = (await findMinimizedRun(original, args)) ?? original;
+  if (run !== original) process.stderr.write(`Minimized run: ${safeLine(run)}\n`);
+  const stem = newFindingPath(findings, args.name ?? (await defaultName(run, args)));
+  const { forms, ...candidates } = await candidatesOf(run, project, args, tries);
+
+  let best: MeasuredForm | undefined;
+  const saveBest = (): void => {
+    if (best === undefined) return;
+    const reproduced = { failures: best.failures, runs: best.runs };
+    mkdirSync(findings, { recursive: true });
+    const text = best.form.fileText({ tries: tries ?? triesFor(reproduced), reproduced });
+    writeFileSync(`${stem}${best.form.extension}`, text);
+  };
+  using status = new StatusLine();
+  using interruption = onInterrupt(status.print, saveBest, 'canceling the current run');
+  const measured = await measureForms(forms, {
+    ...candidates,
+    project,
+    directory: await createSeriesDirectory(args.out ?? defaults.out, 'keep', new Date()),
+    signal: AbortSignal.any([interruption.signal, timeout]),
+    onRun(soFar) {
+      best = bestForm(soFar);
+      status.show(`measuring how often the bug shows: ${countText(best ?? totalOf(soFar))}`);
+    },
+  });
+  status.clear();
+  if (best === undefined) return reportNotKept(measured, interruption.by());
+  saveBest();
+  printProse(`Kept as ${relative(process.cwd(), stem)}${best.form.extension}: ${countText(best)}.`);
+  if (trialFileOf(run) === undefined) printCost(best, tries ?? triesFor(best), run);
+  else printProse('"faultline gate" replays it first, and is invalid as long as it reproduces.');
+  return exitCodes.valid;
+}
+
+async function candidatesOf(
+  run: string,
+  project: string,
+  args: KeepArguments,
+  tries: number | undefined,
+): Promise<Candidates> {
   const trial = trialFileOf(run);
-  if (trial !== undefined && tries !== undefined)
+  if (trial === undefined) {
+    const { config, finding } = await readFindingToKeep(run, project, args);
+    await requireSimulatorFor(config);
+    return {
+      forms: [scheduleForm(finding)],
+      // The run's own seed is known to fail, so counting it would overstate the rate.
+      tries: { seed: finding.seed + 1, tries: tries ?? maxMeasuredRuns },
+      isFailure: (attempt) => reproducesKinds(attempt, finding.kinds),
+    };
+  }
+  if (tries !== undefined)
     throw new UsageError(
       '--tries: a trial of the built-in register replays exactly, so the gate runs it once',
     );
-  if (trial !== undefined && args.signature !== undefined)
+  if (args.signature !== undefined)
     throw new UsageError('--signature: a trial of the built-in register is kept whole; remove --signature');
-  const finding =
-    trial === undefined ? await findingToMeasure(run, directory, args, tries) : await trialIn(trial);
-  await mkdir(directory, { recursive: true });
-  using status = new StatusLine();
-  const remove = (): void => rmSync(path, { force: true });
-  using interruption = onInterrupt(status.print, remove, 'canceling the current run; nothing is kept');
-  let isKept = false;
-  let totalMs = 0;
-  try {
-    await ('trial' in finding ? writeTrial(path, finding) : writeFile(path, findingText(finding)));
-    // The run's own seed is known to fail, so counting it would overstate the rate.
-    const fresh = 'trial' in finding ? finding : { ...finding, seed: finding.seed + 1 };
-    const { problem, ...reproduced } = await measureFinding(
-      await testsOfFinding({ name, path, finding: fresh }),
-      {
-        directory: await createSeriesDirectory(args.out ?? defaults.out, 'keep', new Date()),
-        signal: interruption.signal,
-        isFailure: (attempt) =>
-          'trial' in finding ? attempt.conclusion === 'violation' : reproducesKinds(attempt, finding.kinds),
-        onRun(soFar, { ms }) {
-          totalMs += ms;
-          status.show(`measuring how often the bug shows: ${countText(soFar)}`);
-        },
-      },
-    );
-    status.clear();
-    if (interruption.signal.aborted) {
-      printProse(`Not kept: interrupted after it had ${countText(reproduced)}.`);
-      return exitCodeOf('interrupted', interruption.by());
-    }
-    if (problem !== undefined) {
-      printProse(`Not kept: the test could not run: ${safeLine(problem)}`);
-      return exitCodes.harnessFailure;
-    }
-    if (reproduced.failures === 0) {
-      printProse(
-        `Not kept: the violation was not reproduced in ${plural(reproduced.runs, 'run')}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --tries.`,
-      );
-      return exitCodes.unknown;
-    }
-    printProse(`Kept as ${shownPath}: ${countText(reproduced)}.`);
-    if ('trial' in finding)
-      printProse('"faultline gate" replays it first, and is invalid as long as it reproduces.');
-    else
-      await saveMeasured(
-        path,
-        { ...finding, tries: tries ?? triesFor(reproduced), reproduced },
-        run,
-        totalMs / reproduced.runs,
-      );
-    isKept = true;
-    return exitCodes.valid;
-  } finally {
-    if (!isKept) remove();
-  }
+  return {
+    forms: [trialForm(await readTrialToKeep(trial))],
+    tries: { tries: 1 },
+    isFailure: ({ conclusion }) => conclusion === 'violation',
+  };
 }
 
-/** The run that "faultline why" made of this one, if it is still there and shows the wanted violation. */
-async function smallestRun(run: string, { signature }: KeepArguments): Promise<string> {
-  if (trialFileOf(run) !== undefined || !existsSync(join(run, minimizedFile))) return run;
-  const minimized = await readMinimized(run, () => {});
-  if (minimized === undefined || (signature !== undefined && signature !== minimized.explanation.signature))
-    return run;
-  const smaller = relative(process.cwd(), join(await realpath(run), minimized.path));
-  if (!existsSync(join(smaller, causeFile))) return run;
-  process.stderr.write(`Minimized run: ${safeLine(smaller)}\n`);
-  return smaller;
-}
-
-async function defaultName(run: string, { signature }: KeepArguments): Promise<string> {
-  // A trial's file has no signature.
-  if (trialFileOf(run) === run) return findingName(basename(run, '.json'));
-  const violation = mainViolation(focused(await readCheckedRun(run), signature));
-  return findingName(violation === undefined ? '' : signatureOf(violation));
+function totalOf(forms: readonly MeasuredForm[]): Reproduction {
+  return { failures: 0, runs: forms.reduce((sum, { runs }) => sum + runs, 0) };
 }
 
 function countText({ failures, runs }: Reproduction): string {
   return `reproduced in ${failures} of ${plural(runs, 'run')}`;
 }
 
-async function saveMeasured(
-  path: string,
-  finding: KeptFinding & { reproduced: Reproduction },
-  run: string,
-  msPerRun: number,
-): Promise<void> {
-  await writeFile(path, findingText(finding));
-  const cost = durationText(Math.ceil((finding.tries * msPerRun) / 1_000) * nanosPerSecond);
-  const text = `"faultline gate" runs it first; ${passChanceText(finding.reproduced, finding.tries)}. Once it is fixed, these runs take about ${cost}; a smaller "tries" in the file shortens that.`;
-  printProse(text);
-  if (!existsSync(join(run, causeFile)))
+function reportNotKept(forms: readonly MeasuredForm[], interruptedBy: NodeJS.Signals | undefined): number {
+  const runs = plural(totalOf(forms).runs, 'run');
+  if (interruptedBy !== undefined) {
+    printProse(`Not kept: interrupted after ${runs}, before the violation was reproduced.`);
+    return exitCodeOf('interrupted', interruptedBy);
+  }
+  const problem = forms.find(({ isDerived }) => !isDerived)?.problem;
+  if (problem !== undefined) {
+    printProse(`Not kept: the test could not run: ${safeLine(problem)}`);
+    return exitCodes.harnessFailure;
+  }
+  printProse(
+    `Not kept: the violation was not reproduced in ${runs}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --time-budget or --tries.`,
+  );
+  return exitCodes.unknown;
+}
+
+function printCost(kept: MeasuredForm, tries: number, run: string): void {
+  const cost = durationText(Math.ceil((tries * kept.totalMs) / kept.runs / 1_000) * nanosPerSecond);
+  printProse(
+    `"faultline gate" runs it first; ${passChanceText(kept, tries)}. Once it is fixed, these runs take about ${cost}; a smaller "tries" in the file shortens that.`,
+  );
+  if (!isMinimized(run))
     printProse('This run was not minimized. For a smaller test, run "faultline why" before you keep it.');
-}
-
-/** The minimized trial from "faultline why" if there is one. */
-async function trialIn(file: string): Promise<SavedTrial> {
-  const minimized = file.replace(/\.json$/, '.shrunk.json');
-  const saved = { ...(await readTrial(existsSync(minimized) ? minimized : file)), failedOn: today() };
-  if (saved.scenario !== undefined || saved.faults !== undefined) return saved;
-  return { ...saved, faults: faultsIn((await runTrial(saved.trial)).run.history) };
-}
-
-/** Its paths are relative to the parent of `directory`. */
-async function findingToMeasure(
-  run: string,
-  directory: string,
-  args: KeepArguments,
-  tries = maxMeasuredRuns,
-): Promise<KeptFinding> {
-  const found = await findingIn(run, args);
-  return {
-    ...found,
-    tries,
-    test: toCommand(configFromHere(configOfFinding(found), '.', dirname(directory))),
-  };
-}
-
-/** The minimized finding from "faultline why" if there is one, or else the run's own. */
-async function findingIn(run: string, { system, signature }: KeepArguments): Promise<KeptFinding> {
-  const checked = await readCheckedRun(run);
-  if (checked.verdict.conclusion !== 'violation') throw new UsageError(`${run}: has no violation to keep`);
-  const config = withoutSchedule(await trustedConfig(run, testOfRun(run, checked.plan), system));
-  await requireSimulatorFor(config);
-  if (isOfRunningNodes(config.environment))
-    throw new UsageError(
-      `${run}: ran against an existing cluster, and a gate must not inject faults there unattended; reproduce it with --env local, docker or sim to keep it`,
-    );
-  const file = join(run, causeFile);
-  const chosen = focused(checked, signature);
-  const isMinimized =
-    existsSync(file) && (signature === undefined || signature === checked.watched?.explanation?.signature);
-  if (!isMinimized) return findingOfRun(chosen, faultsOfViolation(chosen), config);
-  const cause = parseFinding(await readJsonc(file), file);
-  // Only the run's config was checked for foreign code. The cause's test differs from it in the load and the warm-up, which `why` chose.
-  const { concurrency, rate, warmUpMs } = configOfFinding(cause);
-  const test = { ...without(config, 'concurrency', 'rate'), ...defined({ concurrency, rate, warmUpMs }) };
-  return { ...cause, test: toCommand(test) };
 }

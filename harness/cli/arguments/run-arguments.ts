@@ -65,6 +65,7 @@ export const keepSyntax = {
     tries: number(
       'how many seeds a gate tries [default: enough that the unfixed bug passes less than 1% of the time]',
     ),
+    'time-budget': text('time limit; the form of the test that has failed most often by then is saved', '2m'),
     signature,
     system,
   },

@@ -14,13 +14,14 @@ import { testCaseWithSeed } from '../repeated-test.ts';
 import { configFromHere } from '../system-from-here.ts';
 import type { NamedFinding } from './findings-directory.ts';
 
-/** `overrides` replace the finding's own settings. Throws UsageError if the finding's test can no longer run. */
+/** `overrides` replace the finding's own settings, whose paths are relative to `project`. Throws UsageError if the finding's test can no longer run. */
 export async function testsOfFinding(
   { name, path, finding }: NamedFinding,
   overrides: Pick<SavedConfig, 'environment' | 'image'> = {},
+  project = dirname(dirname(path)),
 ): Promise<readonly TestCase[]> {
   if ('trial' in finding) return [testOfTrial(name, path, finding)];
-  const test = configFromHere(configOfFinding(finding), dirname(dirname(path)));
+  const test = configFromHere(configOfFinding(finding), project);
   const config = {
     ...without(test, 'seed'),
     ...overrides,

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
-import { basename, dirname, extname, join, resolve } from 'node:path';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { UsageError } from '../../../core/errors.ts';
 import { readJsonc } from '../../../plan/config/read-jsonc.ts';
 import { type KeptFinding, parseFinding } from '../../../plan/faults/saved-finding.ts';
@@ -10,6 +10,7 @@ import { readTrial, type SavedTrial } from '../../fuzz/corpus.ts';
 import { directoriesFrom, findConfig, refuseAmongResults } from '../load-config.ts';
 
 const directoryName = 'faultline-findings';
+const extensions = ['.json'];
 
 export interface NamedFinding {
   readonly name: string;
@@ -32,29 +33,38 @@ export function findingsDirectory(start: string): string {
   return join(config === undefined ? resolve(start) : dirname(config), directoryName);
 }
 
-export function findingPath(directory: string, name: string): string {
+/** The path of a new finding, without its extension. Throws UsageError if the name is malformed or taken. */
+export function newFindingPath(directory: string, name: string): string {
   if (!/^[A-Za-z0-9][\w.-]{0,62}$/.test(name))
     throw new UsageError(
       `--name: ${JSON.stringify(name)}; allowed: letters, digits, "-", "_" and ".", such as lost-write`,
     );
-  return join(directory, `${name}.json`);
+  const stem = join(directory, name);
+  const taken = extensions.map((extension) => `${stem}${extension}`).find((path) => existsSync(path));
+  if (taken !== undefined)
+    throw new UsageError(
+      `--name: ${relative(process.cwd(), taken)} already exists; choose another name, or remove the file`,
+    );
+  return stem;
 }
 
 /** Sorted by name. Throws a UsageError that names any malformed file. */
 export async function readFindings(directory: string): Promise<readonly NamedFinding[]> {
-  const files = (await readdir(directory).catch(() => [])).filter((file) => /\.json$/i.test(file)).sort();
+  const files = (await readdir(directory).catch(() => []))
+    .filter((file) => extensions.includes(extname(file).toLowerCase()))
+    .sort();
   // Like a configuration file, a finding can execute code.
   if (files.length > 0) refuseAmongResults(directory, 'move the project out of that directory');
-  return Promise.all(
-    files.map(async (file) => {
-      const path = join(directory, file);
-      const json = await readJsonc(path);
-      const isTrial = Object(json).trial !== undefined;
-      return {
-        name: basename(file, extname(file)),
-        path,
-        finding: isTrial ? await readTrial(path) : parseFinding(json, path),
-      };
-    }),
-  );
+  return Promise.all(files.map((file) => readFinding(join(directory, file))));
+}
+
+/** Throws UsageError. */
+export async function readFinding(path: string): Promise<NamedFinding> {
+  const json = await readJsonc(path);
+  const isTrial = Object(json).trial !== undefined;
+  return {
+    name: basename(path, extname(path)),
+    path,
+    finding: isTrial ? await readTrial(path) : parseFinding(json, path),
+  };
 }
