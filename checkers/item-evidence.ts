@@ -14,6 +14,7 @@ const unitWords = {
   'log-lines': ['log line', 'searched'],
   samples: ['sample', 'checked'],
   assertions: ['assertion', 'checked'],
+  steps: ['step', 'made'],
   checks: ['check', 'passed'],
   cases: ['case', 'checked'],
   runs: ['run', 'completed'],

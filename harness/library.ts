@@ -44,6 +44,7 @@ export type { Environment, EnvironmentProvider } from './api/environment.ts';
 export type { Evidence, Grudge, Net } from './api/network.ts';
 export type { Node } from './api/node.ts';
 export type { TestRun, Verdict } from './api/run.ts';
+export type { CallOutcome, CallVerb, FaultVerb, Scenario, ScenarioOptions, Verbs } from './api/scenario.ts';
 export type { Client, LeaderClaim, System } from './api/system.ts';
 export type { Workload } from './api/workload.ts';
 export type { GateConfig, GateTest } from './campaigns/gate/gate-config.ts';

@@ -336,6 +336,11 @@ export interface Client {
    */
   readonly triedNodes?: (() => readonly string[] | undefined) | undefined;
   /**
+   * Calls only the client's own node, if `invoke` may try several.
+   * @internal
+   */
+  readonly invokeDirectly?: Client['invoke'] | undefined;
+  /**
    * Tells a client that may try several nodes how to know which of them to leave out.
    * @internal
    */

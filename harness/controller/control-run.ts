@@ -72,7 +72,12 @@ export async function takeControl(
 
 /** The plan of the control run for a run that is not simulated. */
 export function controlPlan(plan: TestPlan, run: JudgedRun, directory: string): TestPlan {
-  const { schedule: _, faultCalls: __, summary, workload, ...rest } = plan;
+  const {
+    script: _,
+    summary: { scenario: __, ...summary },
+    workload,
+    ...rest
+  } = plan;
   const { warmUpMs, timeLimitMs, quietTimeMs = 0, extraLaps = 0 } = controlTiming(run);
   const { recheck } = workload;
   const additions = (summary.additions ?? []).filter((name) => name !== 'control-run' && name !== 'failover');

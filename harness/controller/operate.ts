@@ -15,6 +15,7 @@ import { runPhases } from './phases/phases.ts';
 import { resumingLate } from './phases/wait-for-resume.ts';
 import { prepareClients } from './prepare-clients.ts';
 import { prepareNemesis } from './prepare-nemesis.ts';
+import { prepareScript } from './prepare-script.ts';
 import { prepareRecovery } from './recovery/prepare-recovery.ts';
 import { recordFollowers } from './recovery/record-followers.ts';
 import { runStreams } from './run-streams.ts';
@@ -32,16 +33,18 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
   const { context } = nemesis;
   const { extraMs } = recovery.schedule;
   const lifecycle = new NodeLifecycle({ ...cluster, context, clock, extraMs }, nemesis.composed);
+  const executor = prepareScript(cluster, clients, context, clock);
   const violations = watchViolations(cluster, observers);
   // Each part supplies some members of `ScheduleOptions`. The nemesis's `faults` replace the plan's names for them.
   const generator =
-    plan.script ??
+    plan.generator ??
     runPhases({
       ...plan.summary,
       ...plan,
       ...clients.schedule,
       ...nemesis.schedule,
       ...recovery.schedule,
+      executor,
       doubtedKey: state.failFast?.doubtedKey,
     });
 
@@ -57,13 +60,18 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
       generator,
       nemesis: plan.waitForResume ? resumingLate(lifecycle.nemesis, time) : lifecycle.nemesis,
       nemesisTimeoutMs: nemesis.timeoutMs,
-      subscribe: (notify) => environment.steps?.onAlarm((step) => notify(rareStep(step))),
+      isLeftOut: (planned, now) =>
+        executor?.excludes(planned) === true || clients.interpreter.isLeftOut?.(planned, now) === true,
+      subscribe(notify) {
+        environment.steps?.onAlarm((step) => notify(rareStep(step)));
+        executor?.subscribe(notify);
+      },
       clock,
       timers: time.timers,
       measureLag: () => time.measureLag(),
       signal: state.end.signal,
       record(op) {
-        for (const part of [nemesis, recovery, clients, observers]) part.observe(op);
+        for (const part of [nemesis, recovery, clients, observers, executor]) part?.observe(op);
         state.record(op);
         // These two read the history, and need the event in it.
         violations.observe(op);
@@ -73,6 +81,7 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
     return { eventLoopLagMs, achievedRate, lateReplies };
   } finally {
     state.end.signal.removeEventListener('abort', healEarly);
+    executor?.[Symbol.dispose]();
     violations.stop();
     state.failFast?.end();
     observers.afterOperations();

@@ -11,7 +11,7 @@ export interface RunStreams extends Disposable {
 
 /** Call this when the history begins, since the times of new seeds count from there. */
 export function runStreams(plan: TestPlan, time: RunTime): RunStreams {
-  const { summary, salt, reseeds = [], faultCalls } = plan;
+  const { summary, salt, reseeds = [], script } = plan;
   const operations = Stream.of(summary.seed, salt);
   const cancels = reseeds.map(({ seed, atMs }) =>
     time.timers.after(atMs, () => {
@@ -22,7 +22,7 @@ export function runStreams(plan: TestPlan, time: RunTime): RunStreams {
   return {
     operations,
     // Listed faults keep their targets and amounts.
-    faults: faultCalls === undefined ? operations : Stream.of(summary.seed),
+    faults: script?.replaces === 'timed faults' ? Stream.of(summary.seed) : operations,
     [Symbol.dispose]() {
       for (const cancel of cancels) cancel();
       salt?.reset();

@@ -8,6 +8,7 @@ import type { RunningVersion } from '../core/system.ts';
 import type { Obstacle } from '../traffic/payload.ts';
 import { failingDiskFaults } from './disk-faults.ts';
 import type { PlanSummary } from './plan-summary.ts';
+import type { ScenarioEnd } from './scenario-end.ts';
 import type { Tally } from './tally.ts';
 
 /** The states into which faults put a node, as far as they bear on its exits. */
@@ -142,6 +143,8 @@ export interface RecordedFacts {
   readonly raftObstacle?: Obstacle;
   /** How many messages the nodes sent during the first failover. Absent without one, or if messages are not counted. */
   readonly failoverMessages?: number;
+  /** Absent if the run had no scenario, or ended before it. */
+  readonly scenario?: ScenarioEnd;
   readonly brokenChecks?: readonly BrokenCheck[];
   /** Absent if the run needed no control run. */
   readonly control?: Control;

@@ -7,5 +7,5 @@ export { filter, map } from './map-calls.ts';
 export { concat, cycle, flipFlop, limit, once, phases, synchronize } from './order.ts';
 export { any, during, mix } from './parallel.ts';
 export { fromFunction, none, repeat, sequence } from './sources.ts';
-export { eachThread, onClients, onNemesis, onThreads, reserve } from './threads.ts';
+export { eachThread, onClients, onThreads, reserve } from './threads.ts';
 export { delay, sleep, stagger, timeLimit } from './timing.ts';

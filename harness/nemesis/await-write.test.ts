@@ -32,10 +32,12 @@ function callAfter(
   ms = 2,
   search?: SizeSearch,
 ): string | undefined {
-  let generator = awaitingWrites(
-    { nodes: ['n1', 'n2', 'n3'], writes: ['write'], timeoutMs: 5_000 },
-    search,
-  )(sequence([{ f: awaitWriteCall }, { f: 'heal' }]));
+  let generator = awaitingWrites({
+    nodes: ['n1', 'n2', 'n3'],
+    writes: ['write'],
+    timeoutMs: 5_000,
+    sizeSearch: search,
+  })(sequence([{ f: awaitWriteCall }, { f: 'heal' }]));
   for (const event of before) generator = generator.update(at(0), event);
   const waiting = generator.next(at(0));
   if (waiting.kind !== 'pending') throw new Error('it did not wait');

@@ -27,6 +27,8 @@ export interface WaitOptions {
   /** The functions that may change the store. */
   readonly writes: readonly string[];
   readonly timeoutMs: number;
+  /** With it, a wait also lasts until the large values are written, and each of them restarts its timeout. */
+  readonly sizeSearch?: SizeSearch | undefined;
 }
 
 interface Wait {
@@ -43,20 +45,46 @@ interface State {
   readonly sizeSearch: SizeSearch | undefined;
 }
 
-/**
- * Wraps the nemesis's script, and needs the events of all threads. With a `sizeSearch`, a wait also lasts until the large values are
- * written, and each of them restarts its timeout.
- */
-export function awaitingWrites(options: WaitOptions, sizeSearch?: SizeSearch): Wrapper {
+/** The wait of a script. It needs all events of the run. */
+export class WriteWait {
+  readonly #options: WaitOptions;
+  #state: State;
+
+  constructor(options: WaitOptions) {
+    this.#options = options;
+    this.#state = { cutOff: [], sizeSearch: options.sizeSearch };
+  }
+
+  /** When the latest wait ends, or has ended. */
+  get deadline(): number {
+    return this.#state.wait?.deadline ?? 0;
+  }
+
+  begin(time: number, timeoutMs = this.#options.timeoutMs): void {
+    this.#state = { ...this.#state, wait: waitFrom(time, timeoutMs) };
+  }
+
+  observe(op: Op): void {
+    this.#state = stateAfter(this.#state, op, this.#options);
+  }
+}
+
+function waitFrom(time: number, timeoutMs: number): Wait {
+  const timeoutNanos = timeoutMs * nanosPerMs;
+  return { timeoutNanos, deadline: time + timeoutNanos, writers: [] };
+}
+
+/** The wait of a fault's own generator, such as a storm's. Wraps the nemesis's calls, and needs the events of all threads. */
+export function awaitingWrites(options: WaitOptions): Wrapper {
   return wrapper<State>(
-    { cutOff: [], sizeSearch },
+    { cutOff: [], sizeSearch: options.sizeSearch },
     {
       next(self, context) {
         const next = self.inner.next(context);
         if (next.kind !== 'op' || next.op.call.f !== awaitWriteCall) return self.pass(next);
         const { value } = next.op.call;
-        const timeoutNanos = (typeof value === 'number' ? value : options.timeoutMs) * nanosPerMs;
-        const { wait = { timeoutNanos, deadline: context.time + timeoutNanos, writers: [] } } = self.state;
+        const timeoutMs = typeof value === 'number' ? value : options.timeoutMs;
+        const { wait = waitFrom(context.time, timeoutMs) } = self.state;
         return context.time >= wait.deadline
           ? self.around(next.rest, { ...self.state, wait: undefined }).next(context)
           : pending(self.around(next.kept ?? self.inner, { ...self.state, wait }), wait.deadline);

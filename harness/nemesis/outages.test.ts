@@ -4,7 +4,7 @@ import { Stream } from '../core/random.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { type OpGenerator, pipe } from '../generator/generator.ts';
 import { any } from '../generator/parallel.ts';
-import { script } from '../generator/script.ts';
+import { script } from '../generator/script.fixture.ts';
 import { invocations, simulate } from '../generator/simulate.ts';
 import { repeat } from '../generator/sources.ts';
 import { onClients, onNemesis } from '../generator/threads.ts';

@@ -56,7 +56,7 @@ function unscriptedFaults(
 /** Infinity if no fault depends on its random schedule and the time limit alone. */
 function timeForRandomFaultsMs(plan: TestPlan, config: TestConfig): number {
   const { summary, faults, warmUpMs, overtimeMs = 0, maxOutageMs = 0 } = plan;
-  const isScripted = (config.faultCalls ?? config.faults) !== undefined;
+  const isScripted = (config.faults ?? plan.script) !== undefined;
   const needsSchedule = faults.some((fault) => fault !== 'partition' || !adds(summary, 'failover'));
   if (isScripted || !needsSchedule || overtimeMs > 0 || maxOutageMs > 0) return Infinity;
   return summary.timeLimitMs + (summary.addedWarmUpMs ?? 0) - warmUpMs;

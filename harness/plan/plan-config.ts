@@ -6,11 +6,11 @@ import { UsageError } from '../core/errors.ts';
 import { knownSpelling } from '../core/known-spelling.ts';
 import { addPublicNames } from '../core/secrets/known-secrets.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
+import { callValue } from '../nemesis/call-targets.ts';
 import { withOwnCalls } from './checks/own-calls.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
-import { callValue } from './faults/call-targets.ts';
-import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
+import { type FaultRecording, recordedScript } from './faults/fault-recording.ts';
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { toCommand } from './flags/config-command.ts';
 import { lateFaultWarnings, neverValidWarning, whyNeverValid } from './never-valid.ts';
@@ -19,6 +19,7 @@ import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { refuseEndlessWarmUp, refuseMisplacedSettings } from './settings/misplaced-settings.ts';
 import { withImageEnvironment } from './system-image.ts';
 import { previewMask } from './user-files/preview-mask.ts';
+import { withScenarioFile } from './user-files/scenario-file.ts';
 import {
   isStoreFile,
   isSystemFile,
@@ -48,13 +49,15 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };
   refuseMisplacedSettings(given);
   const recording = recorded?.recording;
+  const scripted = await withScenarioFile(given);
   const config = await withRunningNodes(
-    recording === undefined ? given : withRecording(given, recording),
+    recording === undefined || scripted.scenario !== undefined ? scripted : withRecording(given, recording),
     system.system,
   );
   refuseEndlessWarmUp(config);
-  const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
-  const plan = withSavedConfig(await withOwnCalls(planTest(loaded), workloadFileOf(given)), given);
+  const loaded = { ...config, ...system, ...(await loadWorkload(config)) };
+  const whole = await withOwnCalls(planTest(loaded), workloadFileOf(config));
+  const plan = withSavedConfig(withScenarioWorkload(whole, config), given);
   addPublicNames([plan.system.name, ...plan.summary.nodes]);
   const neverValid = whyNeverValid(plan, config);
   const warnings = [
@@ -80,25 +83,25 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     const f = call.f.toLowerCase();
     return { ...call, f, ...defined({ value: callValue(cluster, f, call.value) }) };
   });
-  const aimed = { ...recording, calls };
-  const script = recordedScript(aimed);
   const summary = {
     ...plan.summary,
     ...(recording.isFinding && { isOnceEnough: true as const }),
   };
-  const repeated = {
-    ...plan,
-    summary,
-    schedule: recordedSchedule(aimed),
-    ...(script && { script }),
-  };
-  return { ...planned, plan: repeated, recording };
+  const script = recordedScript({ ...recording, calls });
+  return { ...planned, plan: { ...plan, summary, script }, recording };
 }
 
 async function planExact(config: TestConfig, recorded: PlanSummary | undefined): Promise<PlannedTest> {
   const planned = await planConfig(config);
   const more = recorded ? otherSystemWarnings(recorded, planned.plan.summary) : [];
   return { ...planned, warnings: [...planned.warnings, ...more] };
+}
+
+/** A simulated control run is the same test without the scenario, so it must know the workload. */
+function withScenarioWorkload(plan: TestPlan, { workload }: TestConfig): TestPlan {
+  const { scenario } = plan.summary;
+  if (scenario === undefined || typeof workload !== 'string') return plan;
+  return { ...plan, summary: { ...plan.summary, scenario: { ...scenario, workload } } };
 }
 
 function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {

@@ -57,6 +57,7 @@ import { withOpeningLap } from './opening-lap.ts';
 import { stepGoals, withActionDefaults } from './plan-actions.ts';
 import { largeValuesOf } from './plan-large-values.ts';
 import { planNodes } from './plan-nodes.ts';
+import { withScenario, withScenarioFaults } from './plan-scenario.ts';
 import { workloadOf } from './plan-workload.ts';
 import { refuseImpossible } from './refuse-impossible.ts';
 import { refuseUnusableImage } from './system-image.ts';
@@ -68,6 +69,12 @@ const CALM_MS = 5 * SECOND;
 
 /** Throws UsageError for a config that cannot be run. `planConfig` also accepts paths, and saves the config in the plan. */
 export function planTest(config: TestConfig): TestPlan {
+  const { scenario } = config;
+  if (scenario === undefined) return planVaried(config);
+  return withScenario(planVaried(withScenarioFaults(config, scenario)), config, scenario);
+}
+
+function planVaried(config: TestConfig): TestPlan {
   const salt = new Salt();
   const plan = planUnvaried(withActionDefaults(config), salt);
   const timing = plan.environment.simulatesController === true && simulatedTiming(config, plan.summary);

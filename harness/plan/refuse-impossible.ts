@@ -46,6 +46,7 @@ function* obstacles(planned: Planned) {
   const { config, environment, system, entry, workload, faults, targets, nodes, concurrency } = planned;
   const { keep = false, cutClients = false, engines } = config;
   const { name, attached } = environment;
+  const source = config.scenario === undefined ? '--nemesis' : "the scenario's faults";
   if (system.compose !== undefined && name === 'local')
     yield '--env local cannot run a Compose project; use --env docker or --env sim';
   if (usesLocalhostPorts(system) && name === 'local')
@@ -62,36 +63,36 @@ function* obstacles(planned: Planned) {
   const builtIn = faults.filter((fault) => system.faults[fault] === undefined);
   for (const fault of builtIn) {
     if (simulatesInProcess(environment) && faultNeeds(fault).some((need) => whyNoSyscallFault(need)))
-      yield `--nemesis: ${fault} is not possible for the built-in register, whose simulated nodes make no system calls; name another store with --system`;
+      yield `${source}: ${fault} is not possible for the built-in register, whose simulated nodes make no system calls; name another store with --system`;
     const excluded = attached === undefined ? undefined : whyExcluded(fault);
     const reason =
       excluded ??
       faultNeeds(fault)
         .map((need) => environment.never?.(need, system.software))
         .find((why) => why !== undefined);
-    if (reason !== undefined) yield `--nemesis: ${fault} is not possible with --env ${name}: ${reason}`;
+    if (reason !== undefined) yield `${source}: ${fault} is not possible with --env ${name}: ${reason}`;
   }
   const aimed = config.nemesis?.find((entry) => entry.split(/[:/]/).includes(rareCodeTarget));
   if (aimed !== undefined && environment.simulatesController !== true)
-    yield `--nemesis: ${aimed} needs --env sim and a store's own binaries (--system), because only that simulator sees which code runs`;
+    yield `${source}: ${aimed} needs --env sim and a store's own binaries (--system), because only that simulator sees which code runs`;
   const lonely = builtIn.find((fault) => minNodesOf(fault) > nodes);
   if (lonely !== undefined) {
     const rest = faults.filter((fault) => minNodesOf(fault) <= nodes).join(',') || 'kill';
     const minNodes = minNodesOf(lonely) === 2 ? 'two' : 'three';
-    yield `--nemesis: ${lonely} needs at least ${minNodes} nodes, but there ${nodes === 1 ? 'is only one' : 'are only two'}; try --nemesis ${rest}`;
+    yield `${source}: ${lonely} needs at least ${minNodes} nodes, but there ${nodes === 1 ? 'is only one' : 'are only two'}; try --nemesis ${rest}`;
   }
   for (const fault of faults) {
     const reason = whyUnsupported(fault, system, targets[fault]);
-    if (reason !== undefined) yield `--nemesis: ${fault} ${reason}`;
+    if (reason !== undefined) yield `${source}: ${fault} ${reason}`;
   }
   yield* stormObstacles(planned);
   const { minClients = 1 } = workload;
   if (concurrency < minClients)
     yield `--concurrency: the workload ${workload.name} needs at least ${minClients} clients, because fewer cannot expose a violation`;
   if (config.nemesis?.some((each) => each.includes('/')) && system.programs === undefined)
-    yield `--nemesis: targeting one process of a node needs an adapter that starts several; ${system.name} runs one per node`;
+    yield `${source}: targeting one process of a node needs an adapter that starts several; ${system.name} runs one per node`;
   const noPower = whyNoPowerTarget(system, targets['power']);
-  if (noPower !== undefined) yield `--nemesis: ${noPower}`;
+  if (noPower !== undefined) yield `${source}: ${noPower}`;
   if (entry !== undefined) {
     const { min, max } = entry.nodes;
     if (nodes < min || nodes > max)

@@ -21,7 +21,7 @@ const floors = [
   ['harness/generator/', 'harness/traffic/'],
   ['harness/facts/'],
   ['harness/nemesis/', 'harness/stored/'],
-  ['harness/verdict/'],
+  ['harness/verdict/', 'harness/scenario/'],
   ['harness/run-directory/'],
   ['harness/network/'],
   ['docker/'],

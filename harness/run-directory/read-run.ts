@@ -9,7 +9,7 @@ import type { ExcusedEvent } from '../../checkers/excused-event.ts';
 import { type LoadedHistory, readHistoryFile } from '../../checkers/formats/read-history-file.ts';
 import { requiredGuarantees } from '../../checkers/guarantees.ts';
 import { History } from '../../checkers/history/history.ts';
-import { type Json, parseJson } from '../../checkers/json.ts';
+import { isJsonObject, type Json, parseJson } from '../../checkers/json.ts';
 import type { RaftFindings } from '../../checkers/raft/check-raft.ts';
 import { objectCheckers } from '../../checkers/registry.ts';
 import { levels } from '../../checkers/transactions/levels.ts';
@@ -29,6 +29,7 @@ import type {
   RecordedExit,
   UnseenFollower,
 } from '../facts/recorded-facts.ts';
+import type { ScenarioEnd } from '../facts/scenario-end.ts';
 import type { ServiceCount } from '../facts/tally.ts';
 import { isOldRun, migrateRun } from '../stored/run.ts';
 import { fileInDirectory } from './file-in-directory.ts';
@@ -166,6 +167,7 @@ const runSchema = v.object({
   mayNotRepeat: v.exactOptional(v.boolean()),
   /** Why the simulator may have caused a crash. */
   crashCaveat: v.exactOptional(v.string()),
+  scenario: v.exactOptional(v.custom<ScenarioEnd>((value) => isJsonObject(value as Json))),
   brokenChecks: v.exactOptional(listOf<BrokenCheck>()),
   /** Absent if the system declares no forbidden log lines. */
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),

@@ -66,7 +66,8 @@ export function relayingStart(display: Progress, relay: ((text: string) => void)
 function heading(plan: PlanSummary): string {
   const faults = plan.faults.map((fault) => fault.name).join(', ') || 'no faults';
   const mutant = plan.mutant === undefined ? '' : ` · mutant ${plan.mutant}`;
-  return `${plan.workload} on ${plural(plan.nodes.length, 'node')} (${plan.environment}) · system: ${singleLine(testedSystem(plan))} · ${faults} · seed ${plan.seed}${mutant}`;
+  const test = plan.scenario === undefined ? plan.workload : `scenario ${singleLine(plan.scenario.name)}`;
+  return `${test} on ${plural(plan.nodes.length, 'node')} (${plan.environment}) · system: ${singleLine(testedSystem(plan))} · ${faults} · seed ${plan.seed}${mutant}`;
 }
 
 /** The time is the report's. */

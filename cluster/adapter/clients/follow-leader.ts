@@ -92,6 +92,13 @@ export function followingClient(
     }
   }
 
+  async function invokeDirectly(call: Call, signal: AbortSignal): Promise<StoreOutcome> {
+    const [own] = nodes;
+    if (own === undefined) throw new Error('a client needs a node');
+    tried = [];
+    return callAt(own, call, signal);
+  }
+
   return {
     startupMs: () =>
       [...clients.values()].reduce((sum, client) => sum + (client.startupMs?.() ?? 0), closedStartupMs),
@@ -100,6 +107,7 @@ export function followingClient(
       isAvoided = predicate;
     },
     invoke: (call, signal) => withHttpStatus(() => invoke(call, signal)),
+    invokeDirectly: (call, signal) => withHttpStatus(() => invokeDirectly(call, signal)),
     async close() {
       await Promise.all([...clients.values()].map((client) => client.close()));
     },

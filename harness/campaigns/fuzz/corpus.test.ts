@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { isRunPath, readTrial, saveScenario } from './corpus.ts';
+import { isRunPath, readTrial, saveShrunk } from './corpus.ts';
 import type { Shrunk } from './register/shrink/shrink.ts';
 
 it('a shrunk scenario is saved beside its trial and can be read back', async () => {
@@ -28,7 +28,7 @@ it('a shrunk scenario is saved beside its trial and can be read back', async () 
     digest: 'abc',
     happened: ['n1 crashes'],
   };
-  const path = await saveScenario(join(directory, 'x.json'), shrunk);
+  const path = await saveShrunk(join(directory, 'x.json'), shrunk);
   expect(path).toBe(join(directory, 'x.shrunk.json'));
   const { trial, scenario, finding, digest } = shrunk;
   expect(await readTrial(path)).toMatchObject({ trial, scenario, finding, digest });

@@ -11,15 +11,15 @@ import { version } from '../../core/version.ts';
 import { writeJsonAtomically } from '../../core/write-atomically.ts';
 import { isRunDirectory } from '../../run-directory/is-run-directory.ts';
 import { migrateTrial } from '../../stored/trial.ts';
+import { type ExplicitTrial, explicitTrialShape } from './register/trial/explicit-trial.ts';
 import type { Finding } from './register/trial/run-trial.ts';
 import { type SavedFaults, savedFaultsShape } from './register/trial/saved-faults.ts';
-import { type Scenario, scenarioShape } from './register/trial/scenario.ts';
 import { type Trial, trialShape } from './register/trial/trial.ts';
 
 export interface SavedTrial {
   readonly trial: Trial;
   /** Replaces the calls and faults that the trial would draw. */
-  readonly scenario?: Scenario;
+  readonly scenario?: ExplicitTrial;
   /** Replaces the nemesis's calls that the trial would draw. Without these and a scenario, the seed decides them. */
   readonly faults?: SavedFaults;
   readonly finding: Finding;
@@ -47,7 +47,7 @@ const contents = {
 
 const fileShape = v.variant('format', [
   v.strictObject({ format: v.literal(formats[0]), faults: v.exactOptional(savedFaultsShape), ...contents }),
-  v.strictObject({ format: v.literal(formats[1]), scenario: scenarioShape, ...contents }),
+  v.strictObject({ format: v.literal(formats[1]), scenario: explicitTrialShape, ...contents }),
 ]);
 
 /** Throws UsageError with the path and the invalid field. */
@@ -108,7 +108,7 @@ export async function saveTrial(
 }
 
 /** Saves the scenario beside its trial: `x.json` becomes `x.shrunk.json`. Returns the path. */
-export async function saveScenario(
+export async function saveShrunk(
   beside: string,
   { trial, scenario, finding, digest }: Required<Omit<SavedTrial, 'faults' | 'version' | 'failedOn'>>,
 ): Promise<string> {

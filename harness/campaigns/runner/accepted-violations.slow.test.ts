@@ -40,10 +40,10 @@ async function acceptAllButLoss(history: History, accepted: readonly string[]): 
   return suggested.length === 0 ? outcome : acceptAllButLoss(history, [...accepted, ...suggested]);
 }
 
-type Scenario = (store: LocalReadStore, key: string) => void;
+type ExplicitTrial = (store: LocalReadStore, key: string) => void;
 
 /** Violations other than the stale reads that each history has. */
-const otherBugs: Readonly<Record<string, Scenario>> = {
+const otherBugs: Readonly<Record<string, ExplicitTrial>> = {
   'stale-read': () => {},
   'never-written': (store, key) =>
     store.call('n2', key, 'read', undefined, () => ({ type: 'ok', value: -1 })),

@@ -2,11 +2,9 @@
 
 import type { Json } from '../../../checkers/json.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { type OpGenerator, pipe } from '../../generator/generator.ts';
-import { once, phases } from '../../generator/order.ts';
-import { repeat } from '../../generator/sources.ts';
-import { sleep } from '../../generator/timing.ts';
 import { faultBands } from '../../nemesis/registry.ts';
+import { faultSequence } from '../../scenario/listed-steps.ts';
+import type { Script } from '../../scenario/script.ts';
 import type { Setting } from './scorecard.ts';
 
 export interface FaultRound {
@@ -17,18 +15,15 @@ export interface FaultRound {
   readonly healthyMs: number;
 }
 
-export function faultRounds(rounds: readonly FaultRound[]): OpGenerator {
-  return phases(
-    ...rounds.flatMap(({ fault, target, faultMs, healthyMs }) => {
-      const [inject = '', heal = ''] = faultBands([fault]).flatMap(({ from, to }) => [from[0], to[0]]);
-      return [
-        pipe(repeat({ f: inject, value: target }), once),
-        sleep(faultMs),
-        pipe(repeat({ f: heal }), once),
-        sleep(healthyMs),
-      ];
-    }),
-  );
+export function faultRounds(rounds: readonly FaultRound[]): Script {
+  const calls = rounds.flatMap(({ fault, target, faultMs }, index) => {
+    const [inject = '', heal = ''] = faultBands([fault]).flatMap(({ from, to }) => [from[0], to[0]]);
+    return [
+      { pauseMs: rounds[index - 1]?.healthyMs ?? 0, f: inject, value: target },
+      { pauseMs: faultMs, f: heal },
+    ];
+  });
+  return faultSequence(calls, rounds.at(-1)?.healthyMs ?? 0);
 }
 
 export function totalDurationMs(rounds: readonly FaultRound[]): number {

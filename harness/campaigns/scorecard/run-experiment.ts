@@ -122,11 +122,11 @@ export async function planOf(
     const nodes = plan.summary.nodes.length;
     const planned = load(nodes);
     const summary = { ...plan.summary, concurrency: threadsOf(planned, nodes) };
-    return { ...plan, summary, script: loadScript(planned, nodes) };
+    return { ...plan, summary, generator: loadScript(planned, nodes) };
   }
   if (rounds === undefined) return plan;
   const planned = rounds(plan.summary.nodes);
   const timeLimitMs = WARM_UP_MS + totalDurationMs(planned);
   const summary = { ...plan.summary, timeLimitMs };
-  return { ...plan, summary, schedule: faultRounds(planned), calmMs: CALM_MS };
+  return { ...plan, summary, script: faultRounds(planned), calmMs: CALM_MS };
 }

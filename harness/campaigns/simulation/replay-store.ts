@@ -98,7 +98,7 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
 
 /** The seed alone could choose other faults there, since they depend on what the nodes do. */
 async function planWithFaultsOf(recorded: string, config: SavedConfig, plan: TestPlan): Promise<TestPlan> {
-  if (config.faults !== undefined || plan.faults.length === 0) return plan;
+  if ((config.faults ?? plan.summary.scenario) !== undefined || plan.faults.length === 0) return plan;
   const { history, plan: summary } = await readSavedRun(recorded);
   // The plan adds the opening lap again, but a list of calls has no first failover.
   const timeLimitMs = dueEndMs(summary, config, history) - (summary.addedWarmUpMs ?? 0);

@@ -8,6 +8,7 @@ import { actions } from '../../../checkers/actions/steps.ts';
 import { controlTiming, needsControl, takeControl, unfinishedControl } from '../../controller/control-run.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { adds } from '../../facts/additions.ts';
+import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { type Control } from '../../facts/recorded-facts.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { readSavedExcused, readSavedRun, type SavedRun } from '../../run-directory/read-run.ts';
@@ -40,6 +41,11 @@ export async function simulateControl(directory: string, simulate: Simulate): Pr
   }
 }
 
+/** A scenario's file may have set these. */
+function loadOf({ concurrency, rate, opTimeoutMs }: PlanSummary): Partial<SavedConfig> {
+  return { concurrency, rate, opTimeoutMs };
+}
+
 function withoutFaults(saved: SavedRun): SavedConfig {
   const { plan, history } = saved;
   const doubts = plan.checker?.checker === actions ? doubtsOf(history, plan.checker) : [];
@@ -47,6 +53,7 @@ function withoutFaults(saved: SavedRun): SavedConfig {
   const { faults: _, faultCalls: __, ...config } = parseSavedConfig(plan.config);
   return {
     ...config,
+    ...(plan.scenario?.workload !== undefined && { ...loadOf(plan), workload: plan.scenario.workload }),
     ...(config.nodes === undefined && plan.roles === undefined && { nodes: plan.nodes }),
     ...controlTiming(judgedRun(plan, history, saved, false)),
     ...(waitsMs.length > 0 && { finalTimeoutMs: Math.max(minLongWaitMs, waitFactor * Math.max(...waitsMs)) }),

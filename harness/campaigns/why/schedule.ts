@@ -75,7 +75,7 @@ export function toRecording({ injections, endMs }: Schedule, whole: FaultRecordi
 }
 
 /** The schedule that repeats the run. */
-export function scheduleOf(run: TestRun, config: SavedConfig, { environment, schedule }: TestPlan): Schedule {
+export function scheduleOf(run: TestRun, config: SavedConfig, { environment, script }: TestPlan): Schedule {
   const calls = invokedFaultCalls(run.history, environment.simulatesController ? nanosPerMs : nanosPerUs);
   const { stopClients = [], stopKeys = [], reseed = [] } = config;
   // Recorded faults end the main phase themselves.
@@ -85,7 +85,9 @@ export function scheduleOf(run: TestRun, config: SavedConfig, { environment, sch
     // A list of calls with waits outlasts the time limit.
     endMs:
       endMs ??
-      (schedule === undefined ? dueEndMs(run.plan, config, run.history) : actualEndMs(run.plan, run.history)),
+      (script === undefined || script.replaces === 'timed faults'
+        ? dueEndMs(run.plan, config, run.history)
+        : actualEndMs(run.plan, run.history)),
     stopClients,
     stopKeys,
     reseed,

@@ -12,12 +12,12 @@ import { watchSimulatedNodes } from '../../core/stuck-code/watch-stuck-code.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { print } from '../../terminal/runnable-commands.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
-import { readTrial, saveScenario } from '../fuzz/corpus.ts';
+import { readTrial, saveShrunk } from '../fuzz/corpus.ts';
 import { NothingSmallerError } from '../fuzz/register/shrink/shrink.ts';
 import { shrinkToRule } from '../fuzz/register/shrink/shrink-to-rule.ts';
 import { featureTrace } from '../fuzz/register/trace/feature-trace.ts';
-import { scenarioTrace } from '../fuzz/register/trace/scenario-trace.ts';
-import { type Scenario, sizeOf } from '../fuzz/register/trial/scenario.ts';
+import { trialTrace } from '../fuzz/register/trace/trial-trace.ts';
+import { type ExplicitTrial, sizeOf } from '../fuzz/register/trial/explicit-trial.ts';
 import { checkFeatureOf } from '../fuzz/register/trial/trial-feature.ts';
 import type { WhyResult } from './why-result.ts';
 
@@ -57,8 +57,8 @@ export async function shrinkTrial(path: string, timeoutMs: number): Promise<WhyR
     });
     status.clear();
     const { scenario, happened } = shrunk;
-    const file = await saveScenario(path, shrunk);
-    for (const line of await scenarioTrace(shrunk)) print(line);
+    const file = await saveShrunk(path, shrunk);
+    for (const line of await trialTrace(shrunk)) print(line);
     print('');
     const { ledTo } = shrunk;
     if (ledTo !== undefined) {
@@ -77,7 +77,7 @@ export async function shrinkTrial(path: string, timeoutMs: number): Promise<WhyR
   } catch (error) {
     if (error instanceof NothingSmallerError && !interruption.signal.aborted) {
       say(`${error.message}; showing the whole trial`);
-      for (const line of await scenarioTrace(kept)) print(line);
+      for (const line of await trialTrace(kept)) print(line);
       return { verdict: 'violation', sentence: error.message, file: resolve(path) };
     }
     // Stopped before anything was removed.
@@ -91,7 +91,7 @@ export async function shrinkTrial(path: string, timeoutMs: number): Promise<WhyR
 }
 
 /** Triggered faults are not steps of the scenario, and happened nevertheless. */
-function sizeText(scenario: Scenario, happened: readonly string[], operation: string): string {
+function sizeText(scenario: ExplicitTrial, happened: readonly string[], operation: string): string {
   const { faultEvents, operations } = sizeOf(scenario);
   return `${plural(faultEvents + happened.length, 'fault event')}, ${plural(operations, operation)}`;
 }

@@ -20,7 +20,7 @@ import {
   type RecordedOperation,
 } from '../../plan/faults/fault-recording.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { recordedCalls } from '../fuzz/register/shrink/recorded-scenario.ts';
+import { recordedCalls } from '../fuzz/register/shrink/recorded-calls.ts';
 import { endOf } from './schedule.ts';
 
 export type Run = Pick<TestRun, 'plan' | 'history'>;

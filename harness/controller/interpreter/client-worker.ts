@@ -40,7 +40,7 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
     current = undefined;
   }
 
-  function send(client: Client, call: Call, ended: (end: CallEnd) => void): void {
+  function send(client: Client, call: Call, ended: (end: CallEnd) => void, isDirect: boolean): void {
     if (abort.signal.aborted) abort = new AbortController();
     const { startupMs } = client;
     const earlierMs = startupMs?.() ?? 0;
@@ -50,7 +50,8 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
       timers,
       timeoutMs: opTimeoutMs,
       excludedMs: startupMs && (() => (isStopping ? 0 : startupMs() - earlierMs)),
-      act: (signal) => client.invoke(call, signal),
+      act: (signal) =>
+        (isDirect ? client.invokeDirectly?.(call, signal) : undefined) ?? client.invoke(call, signal),
       ended: (end) => {
         if (client.isSpent === true) discardClient();
         if (end.kind === 'timeout')
@@ -74,8 +75,8 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
       sending?.giveUp();
     },
     /** `ended` is called once, after this has returned. */
-    invoke(process: number, call: Call, ended: (end: CallEnd) => void): void {
-      if (current !== undefined) return send(current, call, ended);
+    invoke(process: number, call: Call, ended: (end: CallEnd) => void, isDirect = false): void {
+      if (current !== undefined) return send(current, call, ended, isDirect);
       opening = attempt({
         timers,
         timeoutMs: opTimeoutMs,
@@ -84,7 +85,7 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
           opening = undefined;
           if (end.kind !== 'done') return ended({ kind: 'no-client', reason: whyNotOpen(end) });
           current = end.value;
-          send(end.value, call, ended);
+          send(end.value, call, ended, isDirect);
         },
         late: (client) => discarded.close(client),
       });

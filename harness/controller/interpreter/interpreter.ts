@@ -10,8 +10,9 @@ import type { Client } from '../../core/system.ts';
 import { type Clock, nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
 import { type EventLoopLag, measureEventLoopLag } from '../../core/time/event-loop-lag.ts';
 import { type Cancel, realTimers, type Timers } from '../../core/time/run-time.ts';
+import { stepField } from '../../facts/scenario-end.ts';
 import type { OpGenerator, Planned, Thread } from '../../generator/generator.ts';
-import type { MarkedCall } from '../../generator/marks.ts';
+import type { MarkedCall, StepHooks } from '../../generator/marks.ts';
 import { Roster } from '../../generator/thread-roster.ts';
 import { askNext, updateWith } from '../../generator/validate.ts';
 import type { Nemesis } from '../../nemesis/nemesis.ts';
@@ -31,6 +32,7 @@ import {
   type ReplyRules,
 } from './completion.ts';
 import type { OpenCall } from './early-timeouts.ts';
+import { tickOf } from './ticks.ts';
 
 export interface InterpreterOptions extends ReplyRules {
   readonly generator: OpGenerator;
@@ -51,7 +53,7 @@ export interface InterpreterOptions extends ReplyRules {
   readonly signal: AbortSignal;
   /** Chooses among the free threads. */
   readonly stream?: Stream;
-  /** A call for which this is true is neither made nor recorded. The generator sees it fail at once. */
+  /** A call for which this is true is neither made nor recorded, unless it is a script's. The generator sees it fail at once. */
   readonly isLeftOut?: (planned: Planned, now: number) => boolean;
   /** Gets each call of a client once it is recorded, and may end it before its timeout. */
   readonly watchCall?: (call: OpenCall) => void;
@@ -59,8 +61,8 @@ export interface InterpreterOptions extends ReplyRules {
   readonly markOf?: (thread: number) => AddedMark | undefined;
   /** Each thread draws from its own fork of `stream`. */
   readonly hasThreadStreams?: boolean;
-  /** Gets a function that passes news to the generator, as an event of the nemesis that is not recorded. */
-  readonly subscribe?: (notify: (news: Call) => void) => void;
+  /** Gets a function that passes news to the generator, as an event of the nemesis that is not recorded, and asks it again. */
+  readonly subscribe?: (notify: (news?: Call) => void) => void;
   readonly timers?: Timers;
   /** Measures how late the controller runs; default: the lag of its event loop. */
   readonly measureLag?: () => { stop(): EventLoopLag };
@@ -92,6 +94,16 @@ const POLL_NANOS = nanosPerMs;
 /** An op under construction. Members are set one by one, which is faster than spreading for this hot path. */
 type Unfinished = { -readonly [Member in keyof Op]: Op[Member] };
 
+/** A workload learns only that a script has borrowed one of its threads, so that it does not take the call for its own. */
+function withoutCall(op: Op): Op {
+  const { index, time, process } = op;
+  if (process === 'nemesis') return op;
+  const borrowed = { index, time, process, f: stepField };
+  return op.type === 'invoke' ? { ...borrowed, type: 'invoke' } : { ...borrowed, ...leftOut };
+}
+
+const leftOut = { type: 'fail', error: { code: 'left-out' } } as const;
+
 class Interpretation {
   readonly #options: InterpreterOptions;
   readonly #timers: Timers;
@@ -99,6 +111,7 @@ class Interpretation {
   readonly #workers: readonly ClientWorker[];
   readonly #discarded: DiscardedClients;
   readonly #open = new Map<Thread, Op>();
+  readonly #openSteps = new Map<Thread, StepHooks>();
   #generator: OpGenerator;
   #index = 0;
   /** The generator is not asked any more. */
@@ -176,7 +189,7 @@ class Interpretation {
     this.#turnIsScheduled = false;
     if (this.#closing || !this.#roster.anyFree) return;
     try {
-      const now = this.#generatorTime(this.#options.clock.now());
+      const now = tickOf(this.#options.clock.now(), this.#timers);
       const next = askNext(this.#generator, this.#roster.context(now));
       if (next.kind === 'exhausted') {
         this.#close('when idle');
@@ -188,19 +201,12 @@ class Interpretation {
         this.#wait(now, next.op.time);
       } else {
         this.#generator = next.rest;
-        if (this.#options.isLeftOut?.(next.op, now) === true) this.#leaveOut(next.op, now);
-        else this.#invoke(next.op);
+        this.#begin(next.op, now);
         this.#soon();
       }
     } catch (error) {
       this.#fail(error);
     }
-  }
-
-  /** Generators see time in whole ticks, so that a call is made at the same point whichever event began the turn. */
-  #generatorTime(time: number): number {
-    const { tickNanos } = this.#timers;
-    return tickNanos === undefined ? time : time - (time % tickNanos);
   }
 
   #soon(): void {
@@ -224,7 +230,18 @@ class Interpretation {
     });
   }
 
-  #invoke({ thread, call, added }: MarkedCall): void {
+  #begin(planned: MarkedCall, now: number): void {
+    const { thread, step } = planned;
+    if (step !== undefined) {
+      step.begin();
+      this.#openSteps.set(thread, step);
+    } else if (this.#options.isLeftOut?.(planned, now) === true) {
+      return this.#leaveOut(planned, now);
+    }
+    this.#invoke(planned);
+  }
+
+  #invoke({ thread, call, added, step }: MarkedCall): void {
     const process = this.#roster.processOf(thread);
     const node = thread === 'nemesis' ? undefined : this.#options.nodeOf(thread);
     this.#roster.take(thread);
@@ -234,18 +251,21 @@ class Interpretation {
     if (call.value !== undefined) invoked.value = call.value;
     if (node !== undefined) invoked.node = node;
     const mark = added ?? (thread === 'nemesis' ? undefined : this.#options.markOf?.(thread));
-    if (mark !== undefined) invoked.ext = { [addedField]: mark };
+    if (step?.place !== undefined) invoked.ext = { [stepField]: step.place };
+    else if (mark !== undefined) invoked.ext = { [addedField]: mark };
     const invocation = this.#record(invoked);
     this.#open.set(thread, invocation);
     if (thread === 'nemesis') this.#injectFault(call);
-    else this.#send(thread, call, invocation);
-    this.#update(invocation);
+    else this.#send(thread, call, invocation, step);
+    this.#update(step === undefined ? invocation : withoutCall(invocation));
   }
 
-  #send(thread: number, call: Call, invocation: Op): void {
+  #send(thread: number, call: Call, invocation: Op, step: StepHooks | undefined): void {
     const worker = this.#workers[thread] as ClientWorker;
-    worker.invoke(Number(invocation.process), call, (end) => this.#callEnded(thread, call, end));
-    this.#options.watchCall?.({ thread, invocation, giveUp: () => worker.timeOutEarly() });
+    const ended = (end: CallEnd): void => this.#callEnded(thread, call, end);
+    worker.invoke(Number(invocation.process), call, ended, step?.isDirect);
+    if (step === undefined)
+      this.#options.watchCall?.({ thread, invocation, giveUp: () => worker.timeOutEarly() });
   }
 
   #leaveOut({ thread, call, added }: MarkedCall, time: number): void {
@@ -253,12 +273,14 @@ class Interpretation {
     this.#roster.take(thread);
     this.#update({ ...op, type: 'invoke', ...(added && { ext: { [addedField]: added } }) });
     this.#roster.release(thread);
-    this.#update({ ...op, type: 'fail', error: { code: 'left-out' } });
+    this.#update({ ...op, ...leftOut });
   }
 
-  #notify(news: Call): void {
+  #notify(news: Call | undefined): void {
+    if (this.#closing) return;
     const time = this.#options.clock.now();
-    this.#update({ ...news, index: this.#index, time, type: 'info', process: 'nemesis' });
+    if (news !== undefined)
+      this.#update({ ...news, index: this.#index, time, type: 'info', process: 'nemesis' });
     this.#soon();
   }
 
@@ -286,7 +308,9 @@ class Interpretation {
   #complete(thread: Thread, completion: Completion): void {
     const time = this.#options.clock.now();
     const invocation = this.#open.get(thread);
+    const step = this.#openSteps.get(thread);
     this.#open.delete(thread);
+    this.#openSteps.delete(thread);
     try {
       if (invocation === undefined)
         throw new Error(`thread ${thread} completed a call that is not in flight`);
@@ -302,7 +326,8 @@ class Interpretation {
       const op = this.#record(completed);
       if (completion.type === 'info') this.#roster.retire(thread);
       this.#roster.release(thread);
-      this.#update(op);
+      this.#update(step === undefined ? op : withoutCall(op));
+      step?.end(op);
     } catch (error) {
       this.#fail(error);
     }
@@ -323,7 +348,7 @@ class Interpretation {
 
   #update(event: Op): void {
     if (this.#closing) return;
-    const context = this.#roster.context(this.#generatorTime(event.time));
+    const context = this.#roster.context(tickOf(event.time, this.#timers));
     this.#generator = updateWith(this.#generator, context, event);
   }
 

@@ -29,6 +29,7 @@ export function paddingClient(client: Client, largeValueBytes: number): Client {
     get isSpent() {
       return client.isSpent === true;
     },
+    invokeDirectly: client.invokeDirectly,
     startupMs: client.startupMs,
     triedNodes: () => client.triedNodes?.(),
     close: () => client.close(),

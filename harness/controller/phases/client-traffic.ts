@@ -3,7 +3,7 @@
 import { clientNodes } from '../../core/roles.ts';
 import { adds } from '../../facts/additions.ts';
 import { startSearch } from '../../facts/large-values/size-search.ts';
-import { type OpGenerator, pipe, type Wrapper } from '../../generator/generator.ts';
+import { type OpGenerator, pending, pipe, type Wrapper, wrapper } from '../../generator/generator.ts';
 import { none } from '../../generator/sources.ts';
 import { onClients, onNemesis } from '../../generator/threads.ts';
 import { stagger } from '../../generator/timing.ts';
@@ -17,7 +17,7 @@ import { quietInWaits } from './quiet-waits.ts';
 import type { ScheduleOptions } from './schedule-options.ts';
 
 export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator {
-  const { lap, isStalled, warmUpMs, outages, faults, failoverTimeoutMs = 0 } = test;
+  const { lap, isStalled, warmUpMs, outages, faults, executor, failoverTimeoutMs = 0 } = test;
   const { progressCalls: writes } = test.workload;
   const paced = paceOf(test);
   const lapOpensAtMs = lap && isStalled === undefined ? Math.max(0, warmUpMs - lap.lengthMs) : undefined;
@@ -31,8 +31,15 @@ export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator 
     writes && adds(test, 'quiet-waits') ? quietInWaits({ nodes: test.nodes, writes }) : undefined,
     failoverTimeoutMs > 0 ? markingFailover : undefined,
     sizeSearch && withLargeWrites(sizeSearch),
+    executor && unless(() => executor.holdsWorkload()),
   ];
   return pipe(calls, ...wrappers.filter((each) => each !== undefined));
+}
+
+function unless(isHeld: () => boolean): Wrapper {
+  return wrapper(undefined, {
+    next: (self, context) => (isHeld() ? pending(self, Infinity) : self.pass(self.inner.next(context))),
+  });
 }
 
 function paceOf(test: ScheduleOptions): Wrapper {

@@ -6,12 +6,12 @@ import { adds } from '../../facts/additions.ts';
 import { startSearch } from '../../facts/large-values/size-search.ts';
 import { type OpGenerator, pipe, type Wrapper } from '../../generator/generator.ts';
 import { markedAs } from '../../generator/marks.ts';
-import { phases } from '../../generator/order.ts';
+import { phases, synchronize } from '../../generator/order.ts';
 import { any, during } from '../../generator/parallel.ts';
 import { none, repeat } from '../../generator/sources.ts';
 import { onNemesis } from '../../generator/threads.ts';
 import { sleep } from '../../generator/timing.ts';
-import { awaitingWrites } from '../../nemesis/await-write.ts';
+import { awaitingWrites, type WaitOptions } from '../../nemesis/await-write.ts';
 import type { Fault } from '../../nemesis/nemesis.ts';
 import { outageSchedule } from '../../nemesis/outages.ts';
 import { recoveringOnStall } from './end-on-stall.ts';
@@ -34,11 +34,17 @@ export function firstFailover({ faults, failoverTimeoutMs = 0 }: ScheduleOptions
   return pipe(failover(failoverTimeoutMs, companions), markedAs('failover'));
 }
 
-export function injectFaults(test: ScheduleOptions): OpGenerator {
-  const { schedule, faultCalls, timeLimitMs, warmUpMs, addedWarmUpMs = 0 } = test;
+/** The main phase. Only a script may use the clients' threads. */
+export function mainPhase(test: ScheduleOptions): OpGenerator {
+  const { executor, timeLimitMs, warmUpMs, addedWarmUpMs = 0 } = test;
   const lengthMs = Math.max(0, timeLimitMs + addedWarmUpMs - warmUpMs);
-  if (schedule !== undefined) return schedule;
-  if (faultCalls !== undefined) return during(sleep(lengthMs), faultCalls);
+  if (executor === undefined) return onNemesis(injectFaults(test, lengthMs));
+  if (executor.replaces === 'timed faults') return during(sleep(lengthMs), executor.generator);
+  // The workload's last calls would hold clients that a scenario needs.
+  return executor.replaces === 'main phase' ? synchronize(executor.generator) : executor.generator;
+}
+
+function injectFaults(test: ScheduleOptions, lengthMs: number): OpGenerator {
   const takeover = findTakeover(test);
   const faults = test.faults.filter(({ name }) => !takeover?.faults.includes(name));
   const awaited = adds(test, 'late-faults') ? faults.map(({ band }) => band) : [];
@@ -70,14 +76,19 @@ export function calm({ calmMs, lap, isStalled }: ScheduleOptions): OpGenerator {
   return sleep(lap === undefined || isStalled !== undefined ? calmMs : Math.max(0, calmMs - lap.lengthMs));
 }
 
+export function writeWaitOf(test: Omit<ScheduleOptions, 'faults' | 'stream'>): WaitOptions {
+  const { required, progressCalls: writes = required } = test.workload;
+  const sizeSearch = adds(test, 'size-search') ? startSearch(test) : undefined;
+  return { nodes: test.nodes, writes, timeoutMs: test.overtimeMs ?? 0, sizeSearch };
+}
+
 /** The wrappers that hold the script back until the clients' calls succeed. */
 export function waitingForStore(test: ScheduleOptions): readonly Wrapper[] {
-  const { nodes, faults, failoverTimeoutMs = 0, overtimeMs: timeoutMs = 0, recoveryTimeoutMs = 0 } = test;
+  const { faults, failoverTimeoutMs = 0, overtimeMs: timeoutMs = 0, recoveryTimeoutMs = 0 } = test;
   const { required, progressCalls: writes = required, firstSuccessTimeoutMs = 0 } = test.workload;
-  const sizeSearch = adds(test, 'size-search') ? startSearch(test) : undefined;
   const waits: Wrapper[] = [];
-  if ((test.schedule ?? findTakeover(test)) !== undefined || failoverTimeoutMs > 0)
-    waits.push(awaitingWrites({ nodes, writes, timeoutMs }, sizeSearch));
+  if (findTakeover(test) !== undefined || failoverTimeoutMs > 0)
+    waits.push(awaitingWrites(writeWaitOf(test)));
   if (timeoutMs > 0 || firstSuccessTimeoutMs > 0)
     waits.push(withOvertime({ maxMs: timeoutMs, firstSuccessTimeoutMs, required, writes }));
   if (test.endsOnStall) {

@@ -27,6 +27,18 @@ export function thenFinalReads(test: ScheduleOptions): Wrapper {
     then(phases(earlier, onNemesis(begin('final'))), withinFinalTimeout(finalGenerator, test));
 }
 
+/** A scenario's keys get final reads too. They come last, when the workload has waited for replicas that lag. */
+export function thenScriptReads(test: ScheduleOptions): Wrapper {
+  const { executor, finalReadsOfScript } = test;
+  if (executor === undefined || finalReadsOfScript === undefined) return (earlier) => earlier;
+  const readsOf = (key: string): OpGenerator => withinFinalTimeout(finalReadsOfScript(key), test);
+  return (earlier) =>
+    phases(
+      earlier,
+      deferred(() => phases(...executor.keys().map(readsOf))),
+    );
+}
+
 /** After a time without calls, the workload checks again, and makes another lap. */
 export function thenQuietTime(test: ScheduleOptions): Wrapper {
   const { recheck, lapGenerator } = test.workload;

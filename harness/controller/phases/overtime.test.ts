@@ -5,6 +5,7 @@ import { nanosPerMs } from '../../core/time/clock.ts';
 import { flipFlop } from '../../generator/order.ts';
 import { type Reply, simulate } from '../../generator/simulate.ts';
 import { repeat } from '../../generator/sources.ts';
+import { onNemesis } from '../../generator/threads.ts';
 import { runPhases } from './phases.ts';
 
 /** When the main, recovery and final phases start, in a run with 20 ms for each phase and a fault that is never healed. */
@@ -24,7 +25,12 @@ function phaseStarts(succeeds: (f: string, ms: number) => boolean, overtimeMs = 
     },
     nodes: ['n1'],
     faults: [],
-    faultCalls: repeat({ f: 'harm' }, 1),
+    executor: {
+      generator: onNemesis(repeat({ f: 'harm' }, 1)),
+      replaces: 'timed faults',
+      holdsWorkload: () => false,
+      keys: () => [],
+    },
     rate: 1_000,
     warmUpMs: 20,
     timeLimitMs: 40,

@@ -4,27 +4,27 @@
 import { type OpGenerator, pipe } from '../../generator/generator.ts';
 import { concat, phases } from '../../generator/order.ts';
 import { during } from '../../generator/parallel.ts';
+import { none } from '../../generator/sources.ts';
 import { onNemesis } from '../../generator/threads.ts';
 import { sleep } from '../../generator/timing.ts';
 import { closingLapsOf, traffic } from './client-traffic.ts';
-import { begin, calm, firstFailover, healing, injectFaults, waitingForStore } from './fault-script.ts';
-import { endingEarly, thenFinalReads, thenQuietTime, thenReadBack } from './final-phase.ts';
+import { begin, calm, firstFailover, healing, mainPhase, waitingForStore } from './fault-script.ts';
+import { endingEarly, thenFinalReads, thenQuietTime, thenReadBack, thenScriptReads } from './final-phase.ts';
 import type { ScheduleOptions } from './schedule-options.ts';
 
 export function runPhases(test: ScheduleOptions): OpGenerator {
-  const script = phases(
-    begin('warm-up'),
-    sleep(test.warmUpMs),
-    begin('main'),
-    firstFailover(test),
-    injectFaults(test),
-    ...healing(test),
-    calm(test),
+  if (test.executor?.replaces === 'run') return test.executor.generator;
+  const course = concat(
+    // The last, empty phase waits for the call before it.
+    onNemesis(phases(begin('warm-up'), sleep(test.warmUpMs), begin('main'), firstFailover(test), none)),
+    mainPhase(test),
+    onNemesis(phases(...healing(test), calm(test))),
   );
-  const nemesis = concat(pipe(script, onNemesis, ...waitingForStore(test)), closingLapsOf(test));
+  const nemesis = concat(pipe(course, ...waitingForStore(test)), closingLapsOf(test));
   return pipe(
     during(nemesis, traffic(test.workload.generator, test)),
     thenFinalReads(test),
+    thenScriptReads(test),
     thenQuietTime(test),
     ...endingEarly(test),
     thenReadBack(test),

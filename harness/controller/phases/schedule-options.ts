@@ -10,19 +10,16 @@ import type { Workload } from '../../generator/workload.ts';
 import type { Fault } from '../../nemesis/nemesis.ts';
 import type { OutageOptions } from '../../nemesis/outages.ts';
 import type { RepeatedRead } from '../../verdict/live.ts';
+import type { Executor } from '../script/executor.ts';
 
 export interface ScheduleOptions extends Partial<PlannedAdditions> {
   readonly workload: Workload;
   readonly nodes: readonly NodeName[];
   readonly roles?: readonly Role[];
   readonly faults: readonly Fault[];
-  /**
-   * The nemesis's calls for the main phase, which lasts until they end. By default, each fault follows its own random
-   * schedule.
-   */
-  readonly schedule?: OpGenerator;
-  /** The nemesis's calls in place of the faults' random schedules. The main phase still ends at the time limit. */
-  readonly faultCalls?: OpGenerator;
+  /** By default, each fault follows its own random schedule. */
+  readonly executor?: Pick<Executor, 'generator' | 'replaces' | 'holdsWorkload' | 'keys'> | undefined;
+  readonly finalReadsOfScript?: (key: string) => OpGenerator;
   /** If set, faults take turns, and clients slow down during each. */
   readonly outages?: OutageOptions | undefined;
   /** Operations per second of all clients together. */
@@ -38,7 +35,7 @@ export interface ScheduleOptions extends Partial<PlannedAdditions> {
   readonly overtimeMs?: number;
   /** The run is a campaign's trial, and makes no final calls to a store that is down. */
   readonly stopOnCrash?: boolean | undefined;
-  /** The rest of `schedule` is left out if the store stalls. */
+  /** The rest of the script is left out if the store stalls. */
   readonly endsOnStall?: true;
   readonly recoveryTimeoutMs?: number;
   /** If positive, a failover comes before the faults' own schedules. */

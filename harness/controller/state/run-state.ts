@@ -66,6 +66,12 @@ export interface Recordings {
   readonly raftRecording?: RaftRecording | undefined;
 }
 
+/** What should have awaited an assertion that fails uncaught; undefined if the run has no assertions of the user's. */
+function assertionOwnerIn({ scenario, checker }: TestPlan['summary']): string | undefined {
+  if (scenario !== undefined) return 'no step of the scenario';
+  return checker?.checker === actions ? 'no action or property' : undefined;
+}
+
 export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly directory: Keeper;
   readonly problems: HarnessProblem[] = [];
@@ -108,13 +114,14 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.observer = observer;
     this.signal = signal;
     this.#onEnvironment = onEnvironment ?? (() => {});
-    const canLookAgain = adds(plan.summary, 'last-look') && plan.script === undefined;
+    const canLookAgain = adds(plan.summary, 'last-look') && plan.script?.replaces !== 'run';
     this.failFast = plan.failFast === true ? failFast(plan.liveChecker, note, canLookAgain) : undefined;
     this.#uncaught = uncaught;
     if (uncaught !== undefined) uncaught.onNote = note;
-    if (uncaught !== undefined && plan.summary.checker?.checker === actions)
+    const owner = assertionOwnerIn(plan.summary);
+    if (uncaught !== undefined && owner !== undefined)
       uncaught.onFailedAssertion = (text) =>
-        this.problem('operations', `an assertion failed, but no action or property awaited it: ${text}`);
+        this.problem('operations', `an assertion failed, but ${owner} awaited it: ${text}`);
     const others = [this.failFast?.signal, uncaught?.bug].filter((each) => each !== undefined);
     this.end = new RunEnd(signal, others);
     if (!traitsOf(plan.summary.environment).hasVirtualTime && plan.summary.isAttached !== true)

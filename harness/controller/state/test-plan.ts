@@ -12,6 +12,7 @@ import type { BrokenCheck } from '../../facts/recorded-facts.ts';
 import type { OpGenerator } from '../../generator/generator.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { FaultTargets } from '../../nemesis/fault-targets.ts';
+import type { Script } from '../../scenario/script.ts';
 
 export interface TestPlan {
   readonly summary: PlanSummary;
@@ -27,12 +28,12 @@ export interface TestPlan {
   readonly checker: Checker;
   /** Whether only the user's checker knows what a reply to this function means. Absent with a built-in checker. */
   readonly isOwnCall?: (f: string) => boolean;
-  /** Client and fault operations that replace the default phases. */
-  readonly script?: OpGenerator;
-  /** When each fault is injected and healed; absent: at random times. */
-  readonly schedule?: OpGenerator;
-  /** The nemesis's calls in place of the faults' random schedules. The main phase still ends at the time limit. */
-  readonly faultCalls?: OpGenerator;
+  /** Replaces all phases, for an experiment that only measures. */
+  readonly generator?: OpGenerator;
+  /** Absent: faults come at random times. */
+  readonly script?: Script;
+  /** The reads that show what has become of a key that the script has used. */
+  readonly finalReadsOfScript?: (key: string) => OpGenerator;
   /** Client threads and keys that get no calls from some time on. */
   readonly stopped?: Stopped;
   /** The seeds that take over at these times in the history, by changing `salt`. */
@@ -95,7 +96,7 @@ export interface TestPlan {
   readonly continueAfter?: readonly string[];
   /** A crash of a node ends the run. */
   readonly stopOnCrash?: boolean;
-  /** The rest of `schedule` is left out once one of its waits has run out with no fault active. */
+  /** The rest of the script is left out once one of its waits has run out with no fault active. */
   readonly endsOnStall?: true;
   /** The nodes are not asked to stop. The environment kills them. */
   readonly killAtEnd?: boolean;

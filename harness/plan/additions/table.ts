@@ -33,7 +33,7 @@ const isSimulatedStore = ({ environment }: Test): boolean => environment.simulat
 const canDelete = ({ system, workload }: Test): boolean =>
   system.deletesRegisters === true && workload.canDelete === true;
 const hasRandomFaults = ({ faults, config }: Test): boolean =>
-  faults.length > 0 && (config.faultCalls ?? config.faults) === undefined;
+  faults.length > 0 && (config.faultCalls ?? config.faults ?? config.scenario) === undefined;
 
 function expectsFailover({ config, system }: Test): boolean {
   if (config.failoverTimeoutMs !== undefined) return config.failoverTimeoutMs > 0;

@@ -19,6 +19,7 @@ export function shapeOf<Table extends OptionTable>(
 export const testConfigShape = {
   name: ['text'],
   workload: ['text', 'an object', 'a function'],
+  scenario: ['a function'],
   ...shapeOf(settings),
   shortestWaitMs: ['a number'],
   running: ['an object'],

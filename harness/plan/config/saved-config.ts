@@ -6,16 +6,16 @@ import { givenSettings, type TestConfig } from './test-config.ts';
 
 /** A config that names its workload, system and environment, and does not say where results go. */
 export interface SavedConfig
-  extends Omit<TestConfig, 'workload' | 'system' | 'environment' | 'name' | 'out'> {
+  extends Omit<TestConfig, 'workload' | 'system' | 'environment' | 'scenario' | 'name' | 'out'> {
   readonly workload: string;
   readonly system?: string;
   readonly environment?: string;
 }
 
-/** Undefined if the config contains code: a workload, system or environment object. */
+/** Undefined if the config contains code: a scenario, or a workload, system or environment object. */
 export function toSavedConfig({ name: _name, out: _out, ...config }: TestConfig): SavedConfig | undefined {
-  const { workload, system = '', environment = '' } = config;
-  return [workload, system, environment].every((each) => typeof each === 'string')
+  const { workload, system = '', environment = '', scenario = '' } = config;
+  return [workload, system, environment, scenario].every((each) => typeof each === 'string')
     ? (config as SavedConfig)
     : undefined;
 }

@@ -1,6 +1,7 @@
 // The description of a test, with its defaults and its validation. The members come from the settings table.
 
 import type { WorkloadSize } from '../../../workloads/registry.ts';
+import type { Scenario } from '../../api/scenario.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { ConfigOf, Setting, SettingTable, ValueOf } from '../settings/setting.ts';
 import { runningSettings, settings } from '../settings/settings.ts';
@@ -13,8 +14,10 @@ export type RunningCluster = ConfigOf<typeof runningSettings>;
 
 /** A test. `faultline test --help-all` and docs/reference/configuration.md describe each setting and its default. */
 export interface TestConfig extends ConfigOf<Settings> {
-  /** A workload's name or file, a workload, or a function that makes one for the size of the run. */
+  /** A workload's name or file, a scenario's file, a workload, or a function that makes one for the size of the run. */
   readonly workload: string | Workload | ((size: WorkloadSize) => Workload);
+  /** Takes the place of the random faults. The workload runs before and after it. */
+  readonly scenario?: Scenario;
   /** The name of the run's directory. */
   readonly name?: string;
   readonly running?: RunningCluster;

@@ -10,14 +10,11 @@ import { defined } from '../../core/defined.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { pairsOf, upgradeEntry } from '../../facts/version-pair.ts';
-import { type OpGenerator, pipe } from '../../generator/generator.ts';
-import { phases } from '../../generator/order.ts';
-import { script } from '../../generator/script.ts';
-import { sequence } from '../../generator/sources.ts';
-import { sleep, timeLimit } from '../../generator/timing.ts';
 import { appliedAmounts } from '../../nemesis/clock/clock-amounts.ts';
 import type { FaultBand } from '../../nemesis/nemesis.ts';
 import { faultBands } from '../../nemesis/registry.ts';
+import { faultSequence, followTimetable, type TimedCall } from '../../scenario/listed-steps.ts';
+import type { Script, Stage } from '../../scenario/script.ts';
 
 export interface FaultRecording {
   readonly nodes: readonly string[];
@@ -119,34 +116,34 @@ export function recordedBands({ faults }: Pick<FaultRecording, 'faults'>): reado
 
 const nameOf = (word: string): string => word.replace(/:.*/s, '');
 
-/** Generates the recorded calls, with the recorded pauses between them. */
-export function recordedSchedule({ calls, lengthMs }: FaultRecording): OpGenerator {
-  let ended = 0;
-  const steps = calls.flatMap(({ atMs, tookMs, f, value }) => {
-    const pause = sleep(Math.max(0, atMs - ended));
-    ended = atMs + tookMs;
-    return [pause, sequence([value === undefined ? { f } : { f, value }])];
-  });
-  return phases(...steps, sleep(Math.max(0, lengthMs - ended)));
+/** With recorded operations, the run makes the recorded calls and nothing else. */
+export function recordedScript(recording: FaultRecording): Script {
+  const { calls, operations } = recording;
+  if (operations === undefined) return recordedSequence(recording);
+  const faults = calls.map(({ atMs, f, value }) => ({ atMs, f, ...defined({ value }) }));
+  return { replaces: 'run', run: (stage) => followRecording(stage, [...faults, ...operations]) };
+}
+
+/** The recorded calls, with the recorded pauses between them. */
+function recordedSequence({ calls, lengthMs }: FaultRecording): Script {
+  const pauseUntil = (atMs: number, before: RecordedCall | undefined): number =>
+    Math.max(0, before === undefined ? atMs : atMs - before.atMs - before.tookMs);
+  const steps = calls.map(({ atMs, f, value }, index) => ({
+    pauseMs: pauseUntil(atMs, calls[index - 1]),
+    f,
+    ...defined({ value }),
+  }));
+  return faultSequence(steps, pauseUntil(lengthMs, calls.at(-1)));
 }
 
 /** Calls delayed by more than this are skipped, which happens when their client's earlier calls got no reply. */
 const lateMs = 1_000;
 
-/** The recorded calls of faults and clients, and nothing else; undefined without recorded operations. */
-export function recordedScript({ calls, operations }: FaultRecording): OpGenerator | undefined {
-  if (operations === undefined) return undefined;
-  const at = (ms: number): number => Math.round(Math.max(0, ms) * nanosPerMs);
-  const lastMs = Math.max(...[...calls, ...operations].map(({ atMs }) => atMs));
-  const scripted = script([
-    ...calls.map(({ atMs, f, value }) => ({
-      time: at(atMs),
-      thread: 'nemesis' as const,
-      call: { f, ...(value !== undefined && { value }) },
-    })),
-    ...operations.map(({ atMs, thread, ...call }) => ({ time: at(atMs), thread, call })),
-  ]);
-  return pipe(scripted, timeLimit(lastMs + lateMs));
+async function followRecording(stage: Stage, calls: readonly TimedCall[]): Promise<void> {
+  const times = calls.map(({ atMs }) => atMs);
+  const endMs = Math.max(0, ...times) + lateMs;
+  await Promise.race([followTimetable(stage, calls), stage.sleep(endMs)]);
+  stage.cancelSteps();
 }
 
 /** Each injection with its heals, in chronological order. */

@@ -6,21 +6,19 @@ import { isAimedAt } from '../../../checkers/coverage/named-targets.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
+import { defined } from '../../core/defined.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import type { OpGenerator } from '../../generator/generator.ts';
-import { phases } from '../../generator/order.ts';
-import { script } from '../../generator/script.ts';
-import { sequence } from '../../generator/sources.ts';
-import { sleep } from '../../generator/timing.ts';
 import { awaitWriteCall } from '../../nemesis/await-write.ts';
+import { callName, callValue } from '../../nemesis/call-targets.ts';
+import { faultSequence, timedFaults } from '../../scenario/listed-steps.ts';
+import type { Script } from '../../scenario/script.ts';
 import { parseJsonc } from '../config/parse-jsonc.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
 import type { TestConfig } from '../config/test-config.ts';
 import { durationMs } from '../flags/duration.ts';
 import { parseSeed } from '../settings/value-types.ts';
-import { callName, callValue } from './call-targets.ts';
 import { type RecordedCall } from './fault-recording.ts';
 import { simulatedWarmUpMs } from './simulated-timing.ts';
 
@@ -117,7 +115,7 @@ export function faultCallsUntil(text: string, endMs: number): readonly string[] 
 function parseFaultCalls(
   text: string,
   { faults, summary, warmUpMs, overtimeMs = 0, stopOnCrash }: TestPlan,
-): Pick<TestPlan, 'faultCalls' | 'schedule' | 'endsOnStall' | 'summary'> {
+): Pick<TestPlan, 'script' | 'endsOnStall' | 'summary'> {
   const endMs = summary.timeLimitMs + (summary.addedWarmUpMs ?? 0);
   const cluster = { flag: '--fault-calls', faults, nodes: summary.nodes };
   const entries = entriesOf(text).map(([atMs, typed, value]): [number, string, Json | undefined] => {
@@ -136,31 +134,24 @@ function parseFaultCalls(
         `--fault-calls: "${awaitWriteCall}" waits for up to --overtime; add --overtime 30s`,
       );
     return {
-      schedule: inSequence(entries, warmUpMs, endMs),
+      script: inSequence(entries, warmUpMs, endMs),
       ...(stopOnCrash && { endsOnStall: true }),
       summary: aimed,
     };
   }
-  const faultCalls = script(
-    entries.map(([atMs, f, value]) => ({
-      time: Math.round(atMs * nanosPerMs),
-      thread: 'nemesis' as const,
-      call: { f, ...(value !== undefined && { value }) },
-    })),
-  );
-  return { faultCalls, summary: aimed };
+  const calls = entries.map(([atMs, f, value]) => ({ atMs, f, ...defined({ value }) }));
+  return { script: timedFaults(calls), summary: aimed };
 }
 
 /** The times of a list with waits leave out how long the waits and the calls take, and so does the time limit. */
-function inSequence(entries: v.InferOutput<typeof callsShape>, startMs: number, endMs: number): OpGenerator {
+function inSequence(entries: v.InferOutput<typeof callsShape>, startMs: number, endMs: number): Script {
   const sorted = entries.filter(([atMs]) => atMs <= endMs).toSorted(([a], [b]) => a - b);
-  const pauseUntil = (atMs: number, index: number): OpGenerator =>
-    sleep(Math.max(0, atMs - Math.max(startMs, sorted[index - 1]?.[0] ?? 0)));
-  return phases(
-    ...sorted.flatMap(([atMs, f, value], index) => [
-      pauseUntil(atMs, index),
-      sequence([{ f, ...(value !== undefined && { value }) }]),
-    ]),
-    pauseUntil(endMs, sorted.length),
-  );
+  const pauseUntil = (atMs: number, index: number): number =>
+    Math.max(0, atMs - Math.max(startMs, sorted[index - 1]?.[0] ?? 0));
+  const calls = sorted.map(([atMs, f, value], index) => ({
+    pauseMs: pauseUntil(atMs, index),
+    f,
+    ...defined({ value }),
+  }));
+  return faultSequence(calls, pauseUntil(endMs, sorted.length));
 }

@@ -31,8 +31,14 @@ export function hasLoadedUserCode(): boolean {
   return hasLoaded;
 }
 
-/** `flag` names the file's purpose in messages. Throws UsageError with the line of the error where there is one. */
+type Exports = Readonly<Record<string, unknown>>;
+
 export async function defaultExportOf(path: string, flag: string): Promise<unknown> {
+  return (await exportsOf(path, flag))['default'];
+}
+
+/** `flag` names the file's purpose in messages. Throws UsageError with the line of the error where there is one. */
+export async function exportsOf(path: string, flag: string): Promise<Exports> {
   if (!existsSync(path)) throw new UsageError(`${flag} ${path}: does not exist`);
   hasLoaded = true;
   try {
@@ -46,14 +52,14 @@ export async function defaultExportOf(path: string, flag: string): Promise<unkno
     const module = await importInTime(url);
     // The file may have loaded more variables, as from `.env`.
     addSecrets(secretsOfModule(resolve(path)));
-    return module.default;
+    return module;
   } catch (error) {
     throw new UsageError(`${flag} ${path}${whyNotLoaded(path, error)}`, { cause: error });
   }
 }
 
 /** An open socket or a timer would keep the process waiting forever for a file that has stalled. */
-function importInTime(url: string): Promise<{ readonly default?: unknown }> {
+function importInTime(url: string): Promise<Exports> {
   return new Promise((loaded, reject) => {
     const message = `is still loading after ${userCodeTimeoutMs / 60_000} minutes; check what it awaits`;
     const timer = setTimeout(() => reject(new UsageError(message)), userCodeTimeoutMs).unref();

@@ -30,7 +30,7 @@ export async function workloadFromFile(path: string): Promise<(size: WorkloadSiz
   const exported = await defaultExportOf(path, 'workload');
   if (!isWorkload(exported))
     throw new UsageError(
-      `workload ${path}: its default export must be a function that returns { generator, checker }`,
+      `workload ${path}: its default export must be a function that returns { generator, checker }; a scenario's file exports a function named scenario`,
     );
   return (size) => {
     const made = callWorkload(path, exported, size);
@@ -69,10 +69,17 @@ function callWorkload(
   size: WorkloadSize,
 ): FileWorkload | undefined {
   try {
-    return workload({ ...parts, ...size });
+    return workload({ ...parts, ...size, onNemesis: refuseFaults } as WorkloadParts);
   } catch (error) {
     throw errorInFile(path, placesOf(error).find(({ file }) => file === resolve(path))?.line, error);
   }
+}
+
+/** Whoever knows Jepsen looks for it. */
+function refuseFaults(): never {
+  throw new Error(
+    'a workload cannot inject faults; to order faults and calls, write a scenario (docs/scenarios.md)',
+  );
 }
 
 function checkerOf(path: string, made: FileWorkload | undefined): Workload['checker'] {

@@ -20,7 +20,7 @@ import { validateLastPhases } from './validate-workload.ts';
 
 /** A test. `faultline test --help-all` and docs/reference/configuration.md describe each setting and its default. */
 export interface PublicConfig extends Omit<TestConfig, 'workload' | 'system' | 'environment' | 'nemesis'> {
-  /** A workload's name or file, a workload, or a function that makes one for the size of the run. */
+  /** A workload's name or file, a scenario's file, a workload, or a function that makes one for the size of the run. */
   readonly workload: WorkloadName | PublicWorkload | ((size: WorkloadSize) => PublicWorkload);
   /** A system's name, the path of an adapter, or a system. */
   readonly system?: string | PublicSystem;

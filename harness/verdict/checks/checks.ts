@@ -25,6 +25,7 @@ import { checkStaleTerms } from './raft/stale-terms.ts';
 import { checkRecovery } from './recovery/recovery.ts';
 import { checkReadable } from './recovery/unreadable.ts';
 import { checkReported } from './reported.ts';
+import { checkScenario } from './scenario.ts';
 import { checkStatus } from './status/status.ts';
 import { checkWorkload } from './workload/workload.ts';
 
@@ -39,6 +40,7 @@ export const checks: readonly Check[] = [
   checkStatus,
   checkRaftRules,
   checkAssertions,
+  checkScenario,
   checkStats,
   checkCoverage,
   checkFailover,

@@ -9,6 +9,7 @@ import { assertionPrefix } from '../../facts/assertions.ts';
 export const nodesCheck = 'nodes';
 export const invariants = 'invariants';
 export const raftCheck = 'raft-rules';
+export const scenarioCheck = 'scenario';
 export const majorityCheck = 'healthy-majority';
 export const majoritySignature = 'a healthy majority served nothing';
 export const idleReadsCheck = 'idle-reads';
@@ -33,6 +34,7 @@ export const internalChecks: readonly string[] = [
   featuresCheck,
   shutdownCheck,
   'assertions',
+  scenarioCheck,
   actions,
 ];
 
@@ -41,6 +43,7 @@ const prefixes: Readonly<Record<string, string>> = {
   crashes: 'crash: ',
   nodes: 'down: ',
   logs: 'log: ',
+  [scenarioCheck]: 'scenario: ',
   invariants: 'invariant: ',
   // A rule that a status sample can break too has one signature.
   [raftCheck]: 'invariant: ',

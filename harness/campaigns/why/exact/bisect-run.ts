@@ -52,7 +52,7 @@ function findPointOfNoReturn(
     provenMs: violation.atMs ?? history.time(history.length - 1) / nanosPerMs,
     hintsMs: [fromMs, culpritMs].filter((ms) => ms !== undefined),
     jobs: defaultJobs(plan.environment.name),
-    runsLeft: () => (errors >= maxErrors || plan.script ? 0 : rerunner.runsLeft(budget)),
+    runsLeft: () => (errors >= maxErrors || plan.script?.replaces === 'run' ? 0 : rerunner.runsLeft(budget)),
     async fails(varied) {
       const rerun = await rerunner.run(configOf(pinned, varied));
       errors = rerun.outcome === 'error' ? errors + 1 : 0;

@@ -72,7 +72,7 @@ export class ExactSearch {
   async search(): Promise<Searched | NotReproduced> {
     const { plan } = this.#options;
     // Scripted operations have no schedule to vary.
-    const canVary = plan.script === undefined;
+    const canVary = plan.script?.replaces !== 'run';
     const first = canVary ? await this.#findStart() : await this.#replayExactly();
     if ('outcome' in first) return first;
     const minimized = canVary

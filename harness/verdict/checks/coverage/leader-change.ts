@@ -15,10 +15,11 @@ export function checkLeaderChange(
   { plan, timeline, leaderLines = [] }: CheckedRun,
   earlier: Outcome,
 ): Outcome {
-  // Longer faults would not help a cluster that has failed under these.
-  const why = hasFailedOrStalled(earlier)
-    ? undefined
-    : whyNoLeaderChange(plan, timeline.history, leaderLines);
+  // Longer faults would not help a cluster that has failed under these, and a scenario times its own.
+  const why =
+    hasFailedOrStalled(earlier) || plan.scenario !== undefined
+      ? undefined
+      : whyNoLeaderChange(plan, timeline.history, leaderLines);
   if (why === undefined) return nothingToSay;
   return { items: [unchecked({ level: 'warning', name: 'failover', why, isOfOneRun: true })] };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { HistoryBuilder, type NewOp } from '../../../../../checkers/history/history.ts';
 import type { Json } from '../../../../../checkers/json.ts';
-import { recordedCalls } from './recorded-scenario.ts';
+import { recordedCalls } from './recorded-calls.ts';
 
 const ms = 1_000_000;
 

@@ -3,9 +3,9 @@
 import type { Json } from '../../../../../checkers/json.ts';
 import { watchCuts } from '../../../../../cluster/built-in/simulator/trace/watch-cuts.ts';
 import type { World } from '../../../../../cluster/built-in/simulator/world/world.ts';
+import type { ExplicitCall, ExplicitTrial } from '../trial/explicit-trial.ts';
 import { type Finding, runTrial, type TrialResult } from '../trial/run-trial.ts';
 import type { SavedFaults } from '../trial/saved-faults.ts';
-import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
 import type { Trial } from '../trial/trial.ts';
 
 export interface ShrinkCandidate {
@@ -14,9 +14,9 @@ export interface ShrinkCandidate {
   /** Descriptions of the triggered faults that acted before the finding. */
   readonly happened: readonly string[];
   /** The actions of these faults, and all network cuts whatever their cause, as steps of the nemesis. */
-  readonly triggered: readonly ScenarioCall[];
+  readonly triggered: readonly ExplicitCall[];
   /** Keeps a scenario going until the finding. Otherwise one that no client observes would need calls just to extend the run. */
-  readonly until: Pick<Scenario, 'untilMs'>;
+  readonly until: Pick<ExplicitTrial, 'untilMs'>;
 }
 
 /** Margin after the finding, in milliseconds. */
@@ -29,7 +29,7 @@ const spareMs = 50;
 export async function attempt(
   trial: Trial,
   wanted: Finding,
-  scenario?: Scenario,
+  scenario?: ExplicitTrial,
   faults?: SavedFaults,
 ): Promise<ShrinkCandidate | undefined> {
   let world: World | undefined;

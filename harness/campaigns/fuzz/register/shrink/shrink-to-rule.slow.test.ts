@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SavedTrial } from '../../corpus.ts';
-import { sizeOf } from '../trial/scenario.ts';
+import { sizeOf } from '../trial/explicit-trial.ts';
 import type { Trial } from '../trial/trial.ts';
 import { shrinkToRule } from './shrink-to-rule.ts';
 

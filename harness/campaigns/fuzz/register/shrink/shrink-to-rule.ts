@@ -2,7 +2,7 @@
 // operations. In that case the broken rule is reported, because it is the cause.
 
 import type { SavedTrial } from '../../corpus.ts';
-import { sizeOf } from '../trial/scenario.ts';
+import { sizeOf } from '../trial/explicit-trial.ts';
 import { type ShrinkOptions, type Shrunk, shrinkTrial } from './shrink.ts';
 
 /** Longer scenarios are hard to follow. */

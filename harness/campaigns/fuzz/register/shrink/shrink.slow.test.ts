@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../../../core/errors.ts';
 import type { SavedTrial } from '../../corpus.ts';
-import { scenarioTrace } from '../trace/scenario-trace.ts';
+import { trialTrace } from '../trace/trial-trace.ts';
+import { sizeOf } from '../trial/explicit-trial.ts';
 import { runTrial } from '../trial/run-trial.ts';
-import { sizeOf } from '../trial/scenario.ts';
 import type { Trial } from '../trial/trial.ts';
 import { shrinkTrial } from './shrink.ts';
 
@@ -40,7 +40,7 @@ describe('shrinking', () => {
       expect(shrunk.finding.kind).toBe('violation');
       const again = await runTrial(shrunk.trial, { scenario: shrunk.scenario });
       expect(again.digest).toBe(shrunk.digest);
-      const trace = (await scenarioTrace(shrunk)).join('\n');
+      const trace = (await trialTrace(shrunk)).join('\n');
       expect(trace).toContain('LEADER of term 1');
       expect(trace.match(/<== contradiction/g)).toHaveLength(1);
       expect(trace.indexOf('contradict each other')).toBeGreaterThan(trace.indexOf('<== contradiction'));
@@ -78,7 +78,7 @@ describe('shrinking', () => {
 it(
   'the trace of a trial without a scenario covers its last seconds',
   async () => {
-    const trace = await scenarioTrace({ trial: { ...trial, timeLimitMs: 5_000, mutant: 'random-apply' } });
+    const trace = await trialTrace({ trial: { ...trial, timeLimitMs: 5_000, mutant: 'random-apply' } });
     const times = trace.flatMap((line) => /^ *([\d.]+) s (?:\||--)/.exec(line)?.[1] ?? []).map(Number);
     expect(times.length).toBeGreaterThan(3);
     expect(Math.max(...times) - Math.min(...times)).toBeLessThanOrEqual(3);

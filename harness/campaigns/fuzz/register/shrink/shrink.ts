@@ -6,15 +6,15 @@ import { UsageError } from '../../../../core/errors.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
 import { ddmin } from '../../../runner/ddmin.ts';
 import type { SavedTrial } from '../../corpus.ts';
+import type { ExplicitCall, ExplicitTrial } from '../trial/explicit-trial.ts';
 import { type Finding, runTrial } from '../trial/run-trial.ts';
-import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
 import type { Trial } from '../trial/trial.ts';
-import { recordedCalls } from './recorded-scenario.ts';
+import { recordedCalls } from './recorded-calls.ts';
 import { attempt, operationsOfFinding, type ShrinkCandidate, sameKind } from './shrink-attempt.ts';
 
 export interface Shrunk {
   readonly trial: Trial;
-  readonly scenario: Scenario;
+  readonly scenario: ExplicitTrial;
   readonly finding: Finding;
   /** A rule of Raft that the run breaks as well, if the finding is of another kind. */
   readonly rule?: Finding;
@@ -28,12 +28,12 @@ export interface ShrinkOptions {
   /** True when the time budget is used up. The best scenario so far is then the result. */
   readonly isOver: () => boolean;
   /** Called after each successful step, with the triggered faults that acted in addition to the scenario's own. */
-  readonly onBetter?: (what: string, scenario: Scenario, happened: readonly string[]) => void;
+  readonly onBetter?: (what: string, scenario: ExplicitTrial, happened: readonly string[]) => void;
 }
 
 interface Candidate {
   readonly trial: Trial;
-  readonly scenario: Scenario;
+  readonly scenario: ExplicitTrial;
 }
 
 /** Seeds to try for the initial scenario: the finding can also depend on random choices of the world. */
@@ -77,8 +77,8 @@ function recoveryMsOf(history: History): number {
   return Infinity;
 }
 
-const isFault = ({ thread }: ScenarioCall): boolean => thread === 'nemesis';
-const byTime = (calls: readonly ScenarioCall[]): readonly ScenarioCall[] =>
+const isFault = ({ thread }: ExplicitCall): boolean => thread === 'nemesis';
+const byTime = (calls: readonly ExplicitCall[]): readonly ExplicitCall[] =>
   calls.toSorted((a, b) => a.atMs - b.atMs);
 
 /**
@@ -159,7 +159,7 @@ class Shrinking {
   /** Tries a change of the best scenario, with several seeds if asked, and keeps it if it has the finding. */
   async #with(
     what: string,
-    changes: Partial<Scenario>,
+    changes: Partial<ExplicitTrial>,
     seeds = 1,
     trial = this.#best.trial,
   ): Promise<boolean> {
@@ -193,7 +193,7 @@ class Shrinking {
   }
 
   /** Removes parts by delta debugging. Calls that belong to no part stay. */
-  async #without(what: string, partOf: (call: ScenarioCall) => unknown): Promise<void> {
+  async #without(what: string, partOf: (call: ExplicitCall) => unknown): Promise<void> {
     const { calls } = this.#best.scenario;
     const parts = [...new Set(calls.map(partOf))].filter((part) => part !== undefined);
     await ddmin(parts, (rest) => {

@@ -46,12 +46,12 @@ import type { TestConfig } from '../../../../plan/config/test-config.ts';
 import type { TestRun } from '../../../../run-directory/finished-run.ts';
 import { featuresCheck, shutdownCheck } from '../../../../verdict/names.ts';
 import { brokenChecksOf } from './broken-checks.ts';
+import { type ExplicitTrial, listOf, scriptOf } from './explicit-trial.ts';
 import { lastPhase, lastPhaseMs } from './last-phase.ts';
 import { listWorkload } from './list-workload.ts';
 import { planWithoutAdditions } from './plan-without-additions.ts';
 import { withRepeatingClients } from './repeating-clients.ts';
 import { type SavedFaults, scriptOfFaults } from './saved-faults.ts';
-import { listOf, type Scenario, scriptOf } from './scenario.ts';
 import type { Trial } from './trial.ts';
 
 /**
@@ -101,7 +101,7 @@ export interface TrialOptions extends Pick<FaultContext, 'happened' | 'step'> {
   /** Root of run directories. */
   readonly out?: string;
   /** Replaces the calls and faults that the trial draws. */
-  readonly scenario?: Scenario | undefined;
+  readonly scenario?: ExplicitTrial | undefined;
   /** Replaces the nemesis's calls that the trial draws. */
   readonly faults?: SavedFaults | undefined;
   /** Called each time that a fault timed at Raft events takes effect. */
@@ -173,7 +173,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
       command: `faultline fuzz --seed ${trial.seed}`,
       requiredOnlyAfter: ['cas'],
     },
-    ...(faults && { faultCalls: scriptOfFaults(faults) }),
+    ...(faults && { script: scriptOfFaults(faults) }),
     findBrokenChecks: (history: History, error: unknown) =>
       brokenChecksOf(trial, history, { broken, left, storm: world?.time.storm, error }),
   };
@@ -214,7 +214,7 @@ function workloadOf(trial: Trial): TestConfig['workload'] {
 }
 
 /** Limits the nemesis to the faults in the scenario. */
-function scenarioTrial(trial: Trial, { nodes, concurrency, seed, world, calls }: Scenario): Trial {
+function scenarioTrial(trial: Trial, { nodes, concurrency, seed, world, calls }: ExplicitTrial): Trial {
   const fs = new Set(calls.filter(({ thread }) => thread === 'nemesis').map(({ f }) => callBegunBy(f) ?? f));
   const nemesis = faultDescriptions
     .filter(({ band }) => [...band.from, ...band.to].some((f) => fs.has(f)))

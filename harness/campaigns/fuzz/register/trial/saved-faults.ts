@@ -6,9 +6,9 @@ import type { History } from '../../../../../checkers/history/history.ts';
 import type { Json } from '../../../../../checkers/json.ts';
 import { plural } from '../../../../../checkers/plural.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
-import type { OpGenerator } from '../../../../generator/generator.ts';
-import { script } from '../../../../generator/script.ts';
 import { faultDescriptions } from '../../../../nemesis/registry.ts';
+import { timedFaults } from '../../../../scenario/listed-steps.ts';
+import type { Script } from '../../../../scenario/script.ts';
 
 export const savedFaultsShape = v.pipe(
   v.array(
@@ -41,14 +41,8 @@ export function faultsIn(history: History): SavedFaults {
   return calls;
 }
 
-export function scriptOfFaults(faults: SavedFaults): OpGenerator {
-  return script(
-    faults.map(({ atMs, f, value }) => ({
-      time: Math.round(atMs * nanosPerMs),
-      thread: 'nemesis',
-      call: { f, ...(value !== undefined && { value }) },
-    })),
-  );
+export function scriptOfFaults(faults: SavedFaults): Script {
+  return timedFaults(faults.map(({ applied: _, ...call }) => call));
 }
 
 /** Undefined if each kind of injection took effect as often as in the saved run. */

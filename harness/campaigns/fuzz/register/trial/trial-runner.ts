@@ -8,14 +8,14 @@ import { scriptPath } from '../../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../../core/workers/worker-pool.ts';
 import type { RunOutcome } from '../../../runner/attempt.ts';
 import type { TrialLine } from '../../trial-line.ts';
+import type { ExplicitTrial } from './explicit-trial.ts';
 import type { FindingKind, TrialResult } from './run-trial.ts';
 import type { SavedFaults } from './saved-faults.ts';
-import type { Scenario } from './scenario.ts';
 import type { Trial } from './trial.ts';
 
 export interface TrialTask {
   readonly trial: Trial;
-  readonly scenario?: Scenario | undefined;
+  readonly scenario?: ExplicitTrial | undefined;
   readonly faults?: SavedFaults | undefined;
   /** The run may end at its first finding of this kind. */
   readonly endsAt?: FindingKind;

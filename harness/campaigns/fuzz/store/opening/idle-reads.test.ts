@@ -20,7 +20,8 @@ const configsOf = (search: OpeningSearch) =>
 it('gives a Raft store one trial that can be planned', () => {
   const configs = configsOf(raft);
   expect(configs).toMatchObject([{ workload: 'register', nemesis: ['storm', 'partition', 'kill:all'] }]);
-  for (const config of configs) expect(planTest({ ...config, system: 'etcd' }).schedule).toBeDefined();
+  for (const config of configs)
+    expect(planTest({ ...config, system: 'etcd' }).script?.replaces).toBe('faults');
 });
 
 it('uses only the faults of the campaign', () => {

@@ -144,8 +144,8 @@ describe('the rest of the opening', () => {
   it('consists of tests that can be planned, with seeds of their own', () => {
     const configs = [first(), ...later()].map(({ config }) => config);
     for (const { settings: _, ...config } of configs) {
-      const { schedule, faults } = planTest({ ...config, system: 'etcd' });
-      expect(schedule === undefined).toBe(faults.includes('storm'));
+      const { script, faults } = planTest({ ...config, system: 'etcd' });
+      expect(script?.replaces !== 'faults').toBe(faults.includes('storm'));
     }
     expect(new Set(configs.map(({ seed }) => seed).filter(isOpeningSeed)).size).toBe(configs.length);
   });

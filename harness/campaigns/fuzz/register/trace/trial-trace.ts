@@ -35,7 +35,7 @@ interface OperationRow {
  * Lines of text: a legend, one column per node with nemesis steps across all columns, and at the end what is wrong and which
  * rule applies. Without a scenario the whole trial runs, and the trace covers its last 3 s.
  */
-export async function scenarioTrace({
+export async function trialTrace({
   trial,
   scenario,
 }: Pick<Shrunk, 'trial'> & Partial<Pick<Shrunk, 'scenario'>>): Promise<readonly string[]> {

@@ -6,7 +6,7 @@ import type { History } from '../../../../../checkers/history/history.ts';
 import type { Json } from '../../../../../checkers/json.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
 import { appliedAmounts } from '../../../../nemesis/clock/clock-amounts.ts';
-import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
+import type { ExplicitCall, ExplicitTrial } from '../trial/explicit-trial.ts';
 
 /** Nemesis calls without effect on the cluster. */
 const idle = new Set(['phase', 'await-leader', 'await-recovery', 'settle-leader', 'settle-snapshots']);
@@ -20,8 +20,8 @@ export interface RecordingOptions {
 }
 
 /** In invocation order. Fault steps without effect are omitted. */
-export function recordedCalls(history: History, options: RecordingOptions): Scenario['calls'] {
-  const calls: ScenarioCall[] = [];
+export function recordedCalls(history: History, options: RecordingOptions): ExplicitTrial['calls'] {
+  const calls: ExplicitCall[] = [];
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke') continue;
     const { time, process, f, key, value } = history.op(index);
@@ -44,7 +44,7 @@ export function recordedCalls(history: History, options: RecordingOptions): Scen
   return calls;
 }
 
-type Step = Omit<ScenarioCall, 'atMs'>;
+type Step = Omit<ExplicitCall, 'atMs'>;
 
 function explicitSteps(
   f: string,

@@ -1,19 +1,19 @@
 // Reads the name and the target of a call in `--fault-calls` or `--faults` before the test, so that a wrong one costs no run.
 
-import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
-import { isJsonObject, type Json } from '../../../checkers/json.ts';
-import { UsageError } from '../../core/errors.ts';
-import { knownSpelling, withSpelledFields } from '../../core/known-spelling.ts';
-import { allowedInstead } from '../../core/nearest-word.ts';
-import type { FaultTraits } from '../../facts/fault-traits.ts';
-import { awaitWriteCall } from '../../nemesis/await-write.ts';
-import { parseClockCall } from '../../nemesis/clock/clock-amounts.ts';
-import { targetWordsOf } from '../../nemesis/fault-targets.ts';
-import { parseShape } from '../../nemesis/network/partition-shapes.ts';
-import { parseProcessTarget } from '../../nemesis/process/named-process-fault.ts';
-import { faultBands, faultTraits } from '../../nemesis/registry.ts';
-import { twoRoles } from '../../nemesis/roles/role-target.ts';
-import { parseForced } from '../../nemesis/targets.ts';
+import { callBegunBy } from '../../checkers/faults/fault-spans.ts';
+import { isJsonObject, type Json } from '../../checkers/json.ts';
+import { UsageError } from '../core/errors.ts';
+import { knownSpelling, withSpelledFields } from '../core/known-spelling.ts';
+import { allowedInstead } from '../core/nearest-word.ts';
+import type { FaultTraits } from '../facts/fault-traits.ts';
+import { awaitWriteCall } from './await-write.ts';
+import { parseClockCall } from './clock/clock-amounts.ts';
+import { targetWordsOf } from './fault-targets.ts';
+import { parseShape } from './network/partition-shapes.ts';
+import { parseProcessTarget } from './process/named-process-fault.ts';
+import { faultBands, faultTraits } from './registry.ts';
+import { twoRoles } from './roles/role-target.ts';
+import { parseForced } from './targets.ts';
 
 interface Cluster {
   readonly flag: string;

@@ -1,7 +1,7 @@
 // A trial in explicit form: every client call and nemesis step with its time and, if needed, every random choice of the
 // simulated world. The items are independent of each other, so that any of them can be removed.
 //
-// This is not a FaultRecording (harness/plan/faults/fault-recording.ts). A scenario replaces all phases of a run and fixes the
+// This is not a FaultRecording (harness/plan/faults/fault-recording.ts). This form replaces all phases of a run and fixes the
 // register simulator's random choices, so it repeats exactly and can lose any single step. A recording replaces only the
 // phase with faults, keeps each fault together with its heal, and works in every environment.
 
@@ -11,11 +11,8 @@ import {
   type Decisions,
   listedDecisions,
 } from '../../../../../cluster/built-in/simulator/world/decisions.ts';
-import { nanosPerMs } from '../../../../core/time/clock.ts';
-import type { OpGenerator } from '../../../../generator/generator.ts';
-import { any } from '../../../../generator/parallel.ts';
-import { type ScriptedCall, script } from '../../../../generator/script.ts';
-import { sleep } from '../../../../generator/timing.ts';
+import { followTimetable } from '../../../../scenario/listed-steps.ts';
+import type { Script } from '../../../../scenario/script.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const milliseconds = v.pipe(v.number(), v.finite(), v.minValue(0));
@@ -33,11 +30,11 @@ const callShape = v.pipe(
   v.readonly(),
 );
 
-export const scenarioShape = v.strictObject({
+export const explicitTrialShape = v.strictObject({
   nodes: v.pipe(v.array(v.string()), v.minLength(1), v.readonly()),
   /** Number of client threads. Thread t uses node t modulo the number of nodes. */
   concurrency: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
-  /** The seed of the random choices that the scenario does not list. */
+  /** The seed of the random choices that `decisions` does not list. */
   seed: count,
   world: v.picklist(['calm', 'rough']),
   /** Random choices by place, see cluster/built-in/simulator/world/decisions.ts. Without it, the seed decides them all. */
@@ -49,20 +46,20 @@ export const scenarioShape = v.strictObject({
   untilMs: v.exactOptional(milliseconds),
 });
 
-export type ScenarioCall = v.InferOutput<typeof callShape>;
-export type Scenario = Readonly<v.InferOutput<typeof scenarioShape>>;
+export type ExplicitCall = v.InferOutput<typeof callShape>;
+export type ExplicitTrial = Readonly<v.InferOutput<typeof explicitTrialShape>>;
 
-export function scriptOf({ calls, untilMs }: Scenario): OpGenerator {
-  const all = script(
-    calls.map(
-      ({ atMs, thread, ...call }): ScriptedCall => ({ time: Math.round(atMs * nanosPerMs), thread, call }),
-    ),
-  );
-  return untilMs === undefined ? all : any(all, sleep(untilMs));
+export function scriptOf({ calls, untilMs = 0 }: ExplicitTrial): Script {
+  return {
+    replaces: 'run',
+    async run(stage) {
+      await Promise.all([followTimetable(stage, calls), stage.sleep(untilMs)]);
+    },
+  };
 }
 
 /** The listed random choices; undefined if the seed decides them. */
-export function listOf({ decisions }: Scenario): Decisions | undefined {
+export function listOf({ decisions }: ExplicitTrial): Decisions | undefined {
   if (decisions === undefined) return undefined;
   return listedDecisions(
     Object.entries(decisions).flatMap(([place, list]) => list.map(([n, value]) => ({ place, n, value }))),
@@ -70,7 +67,10 @@ export function listOf({ decisions }: Scenario): Decisions | undefined {
 }
 
 /** Numbers of nemesis steps and client operations. */
-export function sizeOf({ calls }: Scenario): { readonly faultEvents: number; readonly operations: number } {
+export function sizeOf({ calls }: ExplicitTrial): {
+  readonly faultEvents: number;
+  readonly operations: number;
+} {
   const faultEvents = calls.filter(({ thread }) => thread === 'nemesis').length;
   return { faultEvents, operations: calls.length - faultEvents };
 }

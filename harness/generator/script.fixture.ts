@@ -1,4 +1,4 @@
-// A generator that replays a list of calls at fixed times on fixed threads. Removing a call does not shift the others.
+// For tests of generators: a fixed list of calls, each at its time on its thread.
 
 import type { Call } from '../../checkers/history/operation.ts';
 import { pushTo } from '../../checkers/push-to.ts';
