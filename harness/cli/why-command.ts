@@ -31,7 +31,7 @@ import { failureRateText } from '../campaigns/why/inexact/failure-rate.ts';
 import { prepareRepeat } from '../campaigns/why/inexact/retry.ts';
 import { linkCause, type OriginalRun } from '../campaigns/why/link-cause.ts';
 import { trustedConfig } from '../campaigns/why/replay/trusted-config.ts';
-import { endingAtViolation } from '../campaigns/why/rerun-config.ts';
+import { endingAtViolation, forOtherSeeds } from '../campaigns/why/rerun-config.ts';
 import { Rerunner } from '../campaigns/why/rerunner.ts';
 import { type Answer, addEvidence } from '../campaigns/why/save-cause.ts';
 import { minimizedResult, type WhyResult } from '../campaigns/why/why-result.ts';
@@ -40,7 +40,6 @@ import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { exitCodeOf } from '../core/exit-codes.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { timeoutSignal } from '../core/time/run-time.ts';
-import { withoutSchedule } from '../plan/config/saved-config.ts';
 import { testOfRun } from '../plan/config/test-of-run.ts';
 import { durationMs } from '../plan/flags/duration.ts';
 import { integerInRange } from '../plan/flags/flag-values.ts';
@@ -106,6 +105,8 @@ async function minimize(given: Arguments): Promise<WhyResult> {
   const isExact = traitsOf(run.plan.environment).isDeterministic;
   if (args.bisect && !isExact)
     throw new UsageError(`--bisect: ${path} ran in real time; it needs a run with --env sim`);
+  if (args.bisect && run.plan.scenario !== undefined)
+    throw new UsageError(`--bisect: ${path} is a scenario, whose steps cannot be varied; remove --bisect`);
   await cleanUp(args.out ?? defaults.out, plan.environment);
   const { nodes } = run.plan;
   const faults = run.plan.faults.map(({ name }) => name);
@@ -156,7 +157,14 @@ async function minimize(given: Arguments): Promise<WhyResult> {
     status.print(`The exact run no longer has the violation${reason}, so other seeds are tried.`);
   }
   const fallbacks = args.signature === undefined ? otherSignatures(run) : [];
-  const options = { config: withoutSchedule(config), rerunner, repeat: counted, fallbacks, signal, onStep };
+  const options = {
+    config: forOtherSeeds(config, run),
+    rerunner,
+    repeat: counted,
+    fallbacks,
+    signal,
+    onStep,
+  };
   const answer = await explainInexactRun(run, options);
   if (answer === undefined)
     return notSeenAgain(question, rerunner.finishedRuns, directory, interruption.by() !== undefined);

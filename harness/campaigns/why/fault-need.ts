@@ -30,6 +30,7 @@ export function faultNeedText(
   hasTriedEachFault: boolean,
 ): string {
   if (!hasFaultCall(run, occurredAt(run, violation) ?? Infinity)) return 'No fault is needed.';
+  if (run.plan.scenario !== undefined) return 'The scenario was not tried without its faults.';
   if (otherViolation !== undefined)
     return `The bug may need no fault, because a rerun without faults had another violation: ${singleLine(otherViolation)}.`;
   if (runs === 0)

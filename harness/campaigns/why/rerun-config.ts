@@ -1,6 +1,7 @@
 // The test that `why` reruns. Nothing may end a rerun before it has reached the wanted violation.
 
-import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
+import { defined } from '../../core/defined.ts';
+import { type SavedConfig, without, withoutSchedule } from '../../plan/config/saved-config.ts';
 import { namesWrongResult } from '../../verdict/names.ts';
 import { hasSignature, signatureOf } from '../runner/attempt.ts';
 import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
@@ -20,4 +21,10 @@ export function endingAtViolation(config: SavedConfig, run: FocusedRun): SavedCo
     (name) => namesWrongResult(name) || !namesOnlyWanted(name),
   );
   return { ...without(config, 'continueAfter'), ...(continueAfter.length > 0 && { continueAfter }) };
+}
+
+/** The run's test without its faults and seed. A scenario keeps its timing, since no recording replaces that. */
+export function forOtherSeeds(config: SavedConfig, { plan }: Pick<FocusedRun, 'plan'>): SavedConfig {
+  const { timeLimitMs, warmUpMs } = config;
+  return { ...withoutSchedule(config), ...(plan.scenario !== undefined && defined({ timeLimitMs, warmUpMs })) };
 }

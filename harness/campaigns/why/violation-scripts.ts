@@ -38,10 +38,11 @@ const witnessDelayMs = 100;
 export function scriptsOf(run: Run, found: Counterexample): readonly FaultRecording[] {
   if (!acceptsAnyCalls(run.plan)) return [];
   const { history } = run;
-  const onKey = history.operations().filter(({ id }) => history.key(id) === found.key);
-  const ids = provingIds(history, found, onKey);
+  const ids = provingIds(history, found);
   const operations = withWitness(run, found, toOperations(run, found, ids), ids);
-  const earlier = onKey.map(({ id }) => id).filter((id) => id < found.culprit);
+  const earlier = operationsOnKey(history, found)
+    .map(({ id }) => id)
+    .filter((id) => id < found.culprit);
   const wholeKey = sorted([...earlier, ...ids, ...(found.context ?? [])]).map((id) => operationAt(run, id));
   return [
     recordingOf(run, operations, 'all'),
@@ -124,7 +125,7 @@ export function acceptsAnyCalls({ checker: spec }: PlanSummary): boolean {
 }
 
 /** The counterexample, and the operations that tell its kind, without those that only repeat an observation. */
-function provingIds(history: History, found: Counterexample, onKey: readonly Operation[]): readonly number[] {
+export function provingIds(history: History, found: Counterexample): readonly number[] {
   const { operations, among = [], shape } = asSuspectedLoss(found);
   const finalIndex = finalIndexOf(history);
   const observationOf = (id: number): string => {
@@ -133,13 +134,19 @@ function provingIds(history: History, found: Counterexample, onKey: readonly Ope
   };
   const ids = [...operations.map(({ id }) => id), ...among, ...writersOf(found, history).keys()];
   const finalReads =
-    shape === 'lost-write' ? onKey.filter(({ id, result }) => id > finalIndex && result) : [];
+    shape === 'lost-write'
+      ? operationsOnKey(history, found).filter(({ id, result }) => id > finalIndex && result)
+      : [];
   const observed = new Set(ids.map(observationOf));
   for (const id of [...proofIds(found, history), ...finalReads.map((read) => read.id)]) {
     if (!observed.has(observationOf(id))) ids.push(id);
     observed.add(observationOf(id));
   }
   return sorted(ids);
+}
+
+function operationsOnKey(history: History, { key }: Counterexample): readonly Operation[] {
+  return history.operations().filter(({ id }) => history.key(id) === key);
 }
 
 function sorted(ids: readonly number[]): readonly number[] {

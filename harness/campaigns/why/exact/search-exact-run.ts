@@ -71,8 +71,8 @@ export class ExactSearch {
 
   async search(): Promise<Searched | NotReproduced> {
     const { plan } = this.#options;
-    // Scripted operations have no schedule to vary.
-    const canVary = plan.script?.replaces !== 'run';
+    // Scenarios and scripted operations have no schedule to vary.
+    const canVary = plan.script?.replaces !== 'run' && plan.summary.scenario === undefined;
     const first = canVary ? await this.#findStart() : await this.#replayExactly();
     if ('outcome' in first) return first;
     const minimized = canVary

@@ -83,7 +83,8 @@ export async function explainInexactRun(
   const first = await attempts.reproduce();
   if (first === undefined) return explainFallback(original, attempts.findFallback(), options);
   options.onStep(`so far: ${violationSentence(attempts.focus(first.run), false)}`);
-  const minimized = first.schedule.script
+  const isScripted = (first.schedule.script ?? original.plan.scenario) !== undefined;
+  const minimized = isScripted
     ? { smallest: first, hasTriedEachFault: false }
     : await minimizeRun(first, {
         attempt: (schedule, step, _best, stage) => attempts.attempt(schedule, step, stage),
@@ -144,6 +145,10 @@ class Attempts {
   /** Finds the run from which the search starts. */
   async reproduce(): Promise<Reproduction | undefined> {
     const whole = toSchedule(this.#faults);
+    if (this.#original.plan.scenario !== undefined) {
+      this.#tries = extendedTries;
+      return this.attempt(whole, 'the scenario');
+    }
     for (const schedule of [...likelySchedules(whole, spanOfViolation(this.#original)), whole]) {
       const failure = await this.attempt(schedule, faultCountText(schedule.injections));
       if (failure !== undefined) return failure;
@@ -237,6 +242,7 @@ class Attempts {
   async #saveVariant(schedule: Schedule): Promise<Variant> {
     const { config, rerunner } = this.#options;
     const recording = schedule.script ?? this.recordFaults(schedule);
+    if (this.#original.plan.scenario !== undefined) return { schedule, recording, config };
     const test = schedule.hasFewerClients ? withFewerClients(config, this.#original.plan) : config;
     return { schedule, recording, config: { ...test, faults: await rerunner.saveVariant(recording) } };
   }

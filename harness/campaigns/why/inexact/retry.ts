@@ -30,7 +30,7 @@ export interface RetryOptions {
 export interface Variant {
   readonly schedule: Schedule;
   readonly recording: FaultRecording;
-  /** The test without its seed. Its `faults` is a file with the recording, whose path is a part of a simulated run. */
+  /** The test without its seed. Unless it is a scenario, its `faults` is a file with the recording, whose path is a part of a simulated run. */
   readonly config: SavedConfig;
 }
 
@@ -103,9 +103,9 @@ export function describeMisses(misses: readonly Rerun[]): string {
 
 /** Resolves to the arguments that repeat the run. Saves its faults in `directory` if they need a file. */
 export async function prepareRepeat(failure: FailingVariant, directory: string): Promise<readonly string[]> {
-  const { environment, seed } = failure.run.plan;
+  const { environment, seed, scenario } = failure.run.plan;
   // In the simulator, a different command line produces a different run, so suggest a replay.
   if (traitsOf(environment).isDeterministic) return ['replay', failure.directory];
-  const faults = await saveRecording(directory, failure.recording);
-  return [...toConfirmedArgv({ ...failure.config, faults }), '--seed', String(seed)];
+  const faults = scenario === undefined && { faults: await saveRecording(directory, failure.recording) };
+  return [...toConfirmedArgv({ ...failure.config, ...faults }), '--seed', String(seed)];
 }
