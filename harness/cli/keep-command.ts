@@ -1,7 +1,7 @@
 // `faultline keep`: saves a violation as a small file in the user's repository, which the gate reruns as a
 // regression test.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
 import { durationText } from '../../checkers/time-text.ts';
@@ -19,6 +19,7 @@ import {
   readTrialToKeep,
 } from '../campaigns/keep/finding-to-keep.ts';
 import { type MeasuredForm, type Measurement, measureForms } from '../campaigns/keep/measure-forms.ts';
+import { copiedForm, derivedForms } from '../campaigns/keep/scenario/scenario-forms.ts';
 import { reproducesKinds } from '../campaigns/runner/attempt.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodeOf, exitCodes } from '../core/exit-codes.ts';
@@ -41,7 +42,11 @@ const maxMeasuredRuns = 100;
 /** Canceling a run takes time too, so the measurement ends before the budget does. */
 const maxReserveMs = 15_000;
 
-type Candidates = Pick<Measurement, 'tries' | 'isFailure'> & { readonly forms: readonly FindingForm[] };
+interface Candidates extends Pick<Measurement, 'tries' | 'isFailure'> {
+  readonly forms: readonly FindingForm[];
+  /** Whether `why` would give a smaller test. */
+  readonly canShrink: boolean;
+}
 
 export async function keepCommand(given: KeepArguments): Promise<number> {
   const args = enterProject(given);
@@ -54,15 +59,15 @@ export async function keepCommand(given: KeepArguments): Promise<number> {
   const run = (await findMinimizedRun(original, args)) ?? original;
   if (run !== original) process.stderr.write(`Minimized run: ${safeLine(run)}\n`);
   const stem = newFindingPath(findings, args.name ?? (await defaultName(run, args)));
-  const { forms, ...candidates } = await candidatesOf(run, project, args, tries);
+  const { forms, canShrink, ...candidates } = await candidatesOf(run, project, args, tries);
 
   let best: MeasuredForm | undefined;
   const saveBest = (): void => {
     if (best === undefined) return;
     const reproduced = { failures: best.failures, runs: best.runs };
     mkdirSync(findings, { recursive: true });
-    const text = best.form.fileText({ tries: tries ?? triesFor(reproduced), reproduced });
-    writeFileSync(`${stem}${best.form.extension}`, text);
+    const path = `${stem}${best.form.extension}`;
+    writeFileSync(path, best.form.fileText({ tries: tries ?? triesFor(reproduced), reproduced }, path));
   };
   using status = new StatusLine();
   using interruption = onInterrupt(status.print, saveBest, 'canceling the current run');
@@ -80,8 +85,10 @@ export async function keepCommand(given: KeepArguments): Promise<number> {
   if (best === undefined) return reportNotKept(measured, interruption.by());
   saveBest();
   printProse(`Kept as ${relative(process.cwd(), stem)}${best.form.extension}: ${countText(best)}.`);
-  if (trialFileOf(run) === undefined) printCost(best, tries ?? triesFor(best), run);
+  if (trialFileOf(run) === undefined) printCost(best, tries ?? triesFor(best));
   else printProse('"faultline gate" replays it first, and is invalid as long as it reproduces.');
+  if (canShrink)
+    printProse('This run was not minimized. For a smaller test, run "faultline why" before you keep it.');
   return exitCodes.valid;
 }
 
@@ -93,10 +100,15 @@ async function candidatesOf(
 ): Promise<Candidates> {
   const trial = trialFileOf(run);
   if (trial === undefined) {
-    const { config, finding } = await readFindingToKeep(run, project, args);
+    const kept = await readFindingToKeep(run, project, args);
+    const { config, finding } = kept;
     await requireSimulatorFor(config);
     return {
-      forms: [scheduleForm(finding)],
+      forms:
+        kept.run.plan.scenario === undefined
+          ? [...derivedForms(kept), scheduleForm(finding)]
+          : [copiedForm(kept, readFileSync(config.workload, 'utf8'))],
+      canShrink: kept.run.plan.scenario === undefined && !isMinimized(run),
       // The run's own seed is known to fail, so counting it would overstate the rate.
       tries: { seed: finding.seed + 1, tries: tries ?? maxMeasuredRuns },
       isFailure: (attempt) => reproducesKinds(attempt, finding.kinds),
@@ -110,6 +122,7 @@ async function candidatesOf(
     throw new UsageError('--signature: a trial of the built-in register is kept whole; remove --signature');
   return {
     forms: [trialForm(await readTrialToKeep(trial))],
+    canShrink: false,
     tries: { tries: 1 },
     isFailure: ({ conclusion }) => conclusion === 'violation',
   };
@@ -140,11 +153,9 @@ function reportNotKept(forms: readonly MeasuredForm[], interruptedBy: NodeJS.Sig
   return exitCodes.unknown;
 }
 
-function printCost(kept: MeasuredForm, tries: number, run: string): void {
+function printCost(kept: MeasuredForm, tries: number): void {
   const cost = durationText(Math.ceil((tries * kept.totalMs) / kept.runs / 1_000) * nanosPerSecond);
   printProse(
     `"faultline gate" runs it first; ${passChanceText(kept, tries)}. Once it is fixed, these runs take about ${cost}; a smaller "tries" in the file shortens that.`,
   );
-  if (!isMinimized(run))
-    printProse('This run was not minimized. For a smaller test, run "faultline why" before you keep it.');
 }

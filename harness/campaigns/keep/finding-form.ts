@@ -12,7 +12,8 @@ export interface FindingForm {
   readonly extension: string;
   /** It is made from the run's steps, and may wait for something that a run does not bring about. */
   readonly isDerived?: true;
-  readonly fileText: (tries: Tries) => string;
+  /** Its file, if that is at `path`. */
+  readonly fileText: (tries: Tries, path: string) => string;
 }
 
 /** The faults at their recorded times, with the workload running. */

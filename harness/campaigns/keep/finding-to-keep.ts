@@ -6,7 +6,7 @@ import { basename, join, relative } from 'node:path';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { readJsonc } from '../../plan/config/read-jsonc.ts';
-import { type SavedConfig, without, withoutSchedule } from '../../plan/config/saved-config.ts';
+import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
 import { testOfRun } from '../../plan/config/test-of-run.ts';
 import { configOfFinding, type KeptFinding, parseFinding } from '../../plan/faults/saved-finding.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
@@ -23,6 +23,7 @@ import { type FocusedRun, focused, mainViolation } from '../runner/main-violatio
 import { readCheckedRun } from '../runner/read-checked-run.ts';
 import { faultsOfViolation, findingOfRun } from '../why/finding-of-run.ts';
 import { trustedConfig } from '../why/replay/trusted-config.ts';
+import { forOtherSeeds } from '../why/rerun-config.ts';
 import { causeFile } from '../why/save-cause.ts';
 
 export interface KeepChoice {
@@ -34,8 +35,9 @@ export interface FindingToKeep {
   readonly run: FocusedRun;
   /** The run's test without its faults and seed. Its paths are relative to the working directory. */
   readonly config: SavedConfig;
-  /** With the faults at their recorded times. */
+  /** With the faults at their recorded times. Its paths are relative to `project`. */
   readonly finding: KeptFinding;
+  readonly project: string;
 }
 
 /** The run that `why` made of this one, if it is still there and shows the wanted violation. */
@@ -67,7 +69,7 @@ export async function readTrialToKeep(file: string): Promise<SavedTrial> {
   return { ...saved, faults: faultsIn((await runTrial(saved.trial)).run.history) };
 }
 
-/** The finding's paths are relative to `project`. Throws UsageError. */
+/** Throws UsageError. */
 export async function readFindingToKeep(
   directory: string,
   project: string,
@@ -76,7 +78,8 @@ export async function readFindingToKeep(
   const checked = await readCheckedRun(directory);
   if (checked.verdict.conclusion !== 'violation')
     throw new UsageError(`${directory}: has no violation to keep`);
-  const config = withoutSchedule(await trustedConfig(directory, testOfRun(directory, checked.plan), system));
+  const trusted = await trustedConfig(directory, testOfRun(directory, checked.plan), system);
+  const config = forOtherSeeds(trusted, checked);
   if (isOfRunningNodes(config.environment))
     throw new UsageError(
       `${directory}: ran against an existing cluster, and a gate must not inject faults there unattended; reproduce it with --env local, docker or sim to keep it`,
@@ -89,7 +92,7 @@ export async function readFindingToKeep(
     ? await readCause(join(directory, causeFile), config)
     : findingOfRun(run, faultsOfViolation(run), config);
   const test = toCommand(configFromHere(configOfFinding(found), '.', project));
-  return { run, config, finding: { ...found, test } };
+  return { run, config, project, finding: { ...found, test } };
 }
 
 async function readCause(file: string, config: SavedConfig): Promise<KeptFinding> {

@@ -97,9 +97,10 @@ async function testsOfForm(
   { directory, project, tries }: Measurement,
 ): Promise<readonly TestCase[]> {
   const path = join(directory, `${name}${extension}`);
-  await writeFile(path, fileText(tries));
+  await writeFile(path, fileText(tries, path));
   try {
-    return await testsOfFinding(await readFinding(path), {}, project);
+    const finding = await readFinding(path);
+    return finding === undefined ? [] : await testsOfFinding(finding, {}, project);
   } catch (error) {
     if (isDerived && error instanceof UsageError) return [];
     throw error;

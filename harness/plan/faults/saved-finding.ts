@@ -32,8 +32,8 @@ export const callsShape = v.array(
   }),
 );
 
-const shape = typedObject({
-  format: v.literal(findingFormat),
+/** The members of every saved finding, whether it is a schedule or a scenario. */
+export const findingMembers = {
   /** The violation, described as steps to reproduce it. */
   violation: text,
   /** Its kinds, as in `results.json`. */
@@ -53,6 +53,11 @@ const shape = typedObject({
       v.check(({ failures, runs }) => failures <= runs, 'failures must not exceed runs'),
     ),
   ),
+};
+
+const shape = typedObject({
+  format: v.literal(findingFormat),
+  ...findingMembers,
   nodes: v.array(text),
   faults: faultsShape,
   /** How long operations run with these faults. */
@@ -72,17 +77,21 @@ export function parseFinding(json: unknown, path: string): KeptFinding {
 }
 
 /** The test without its faults and seed. Throws UsageError. */
-export function configOfFinding({ test }: KeptFinding): SavedConfig {
+export function configOfFinding({ test }: Pick<KeptFinding, 'test'>): SavedConfig {
   return configFromArgv(splitCommand(test));
 }
 
 /** Formats a finding with one line per member and one per fault call. */
 export function findingText({ calls, ...members }: KeptFinding): string {
-  const lines = Object.entries(members).map(
-    ([name, value]) => `  ${JSON.stringify(name)}: ${inLine(value)},`,
-  );
   const rows = calls.map((call) => `    ${inLine(call)}`).join(',\n');
-  return `{\n${lines.join('\n')}\n  "calls": [${rows === '' ? '' : `\n${rows}\n  `}]\n}\n`;
+  return `{\n${memberLines(members)}\n  "calls": [${rows === '' ? '' : `\n${rows}\n  `}]\n}\n`;
+}
+
+/** One indented line for each member, with a comma. */
+export function memberLines(members: object): string {
+  return Object.entries(members)
+    .map(([name, value]) => `  ${JSON.stringify(name)}: ${inLine(value)},`)
+    .join('\n');
 }
 
 function inLine(value: unknown): string {

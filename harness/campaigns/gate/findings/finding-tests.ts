@@ -11,7 +11,7 @@ import type { SavedTrial } from '../../fuzz/corpus.ts';
 import { settingsOf, today } from '../../runner/expected-violations.ts';
 import type { TestCase } from '../gate.ts';
 import { testCaseWithSeed } from '../repeated-test.ts';
-import { configFromHere } from '../system-from-here.ts';
+import { configFromHere, systemFromHere } from '../system-from-here.ts';
 import type { NamedFinding } from './findings-directory.ts';
 
 /** `overrides` replace the finding's own settings, whose paths are relative to `project`. Throws UsageError if the finding's test can no longer run. */
@@ -25,7 +25,10 @@ export async function testsOfFinding(
   const config = {
     ...without(test, 'seed'),
     ...overrides,
-    faults: relative(process.cwd(), path),
+    // A scenario's command names its file, which may have been renamed.
+    ...('calls' in finding
+      ? { faults: relative(process.cwd(), path) }
+      : { workload: systemFromHere(path, '.') }),
   };
   const { plan } = await planConfig(config);
   const argv = toArgv(config);

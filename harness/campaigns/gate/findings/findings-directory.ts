@@ -8,15 +8,16 @@ import { readJsonc } from '../../../plan/config/read-jsonc.ts';
 import { type KeptFinding, parseFinding } from '../../../plan/faults/saved-finding.ts';
 import { readTrial, type SavedTrial } from '../../fuzz/corpus.ts';
 import { directoriesFrom, findConfig, refuseAmongResults } from '../load-config.ts';
+import { readScenarioFinding, type ScenarioFinding } from './scenario-finding.ts';
 
 const directoryName = 'faultline-findings';
-const extensions = ['.json'];
+const extensions = ['.json', '.mjs', '.js', '.cjs', '.mts', '.ts', '.cts'];
 
 export interface NamedFinding {
   readonly name: string;
   readonly path: string;
   /** A finding in the built-in register's own simulator is a trial, which replays exactly. */
-  readonly finding: KeptFinding | SavedTrial;
+  readonly finding: KeptFinding | ScenarioFinding | SavedTrial;
 }
 
 /**
@@ -55,16 +56,25 @@ export async function readFindings(directory: string): Promise<readonly NamedFin
     .sort();
   // Like a configuration file, a finding can execute code.
   if (files.length > 0) refuseAmongResults(directory, 'move the project out of that directory');
-  return Promise.all(files.map((file) => readFinding(join(directory, file))));
+  const read = await Promise.all(files.map((file) => readFinding(join(directory, file))));
+  const findings = read.filter((each) => each !== undefined);
+  const [first, second] =
+    Map.groupBy(findings, ({ name }) => name)
+      .values()
+      .find((named) => named.length > 1) ?? [];
+  if (first !== undefined && second !== undefined)
+    throw new UsageError(`${first.path} and ${second.path}: two findings have the same name; rename one`);
+  return findings;
 }
 
-/** Throws UsageError. */
-export async function readFinding(path: string): Promise<NamedFinding> {
+/** Undefined for a module that is not a finding. Throws UsageError. */
+export async function readFinding(path: string): Promise<NamedFinding | undefined> {
+  const isJson = extname(path).toLowerCase() === '.json';
+  const finding = await (isJson ? readJsonFinding(path) : readScenarioFinding(path));
+  return finding && { name: basename(path, extname(path)), path, finding };
+}
+
+async function readJsonFinding(path: string): Promise<KeptFinding | SavedTrial> {
   const json = await readJsonc(path);
-  const isTrial = Object(json).trial !== undefined;
-  return {
-    name: basename(path, extname(path)),
-    path,
-    finding: isTrial ? await readTrial(path) : parseFinding(json, path),
-  };
+  return Object(json).trial === undefined ? parseFinding(json, path) : readTrial(path);
 }

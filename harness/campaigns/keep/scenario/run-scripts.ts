@@ -1,0 +1,54 @@
+// The scripts that may repeat a run's violation with other seeds, the simplest first. Pure.
+
+import { nanosPerMs } from '../../../core/time/clock.ts';
+import { type FocusedRun, mainViolation } from '../../runner/main-violation.ts';
+import { occurredAt } from '../../runner/run-violation.ts';
+import { acceptsAnyCalls } from '../../why/violation-scripts.ts';
+import { callEvents, electionEvents, faultEvents, type RunEvent } from './run-events.ts';
+import { canPrint } from './scenario-source.ts';
+import type { Script, Step } from './step.ts';
+import { type Pace, stepsOfEvents } from './steps-of-events.ts';
+
+/** A longer script is no easier to read than a schedule. */
+const maxSteps = 60;
+/** How long the faults outlast the violation, which may come later with another seed. */
+const slackMs = 300;
+/** The workload's time before the faults of each round, to write what they may lose. */
+const leadInMs = 500;
+
+const eager: Pace = { maxIdleMs: 0 };
+const brisk: Pace = { maxIdleMs: 300 };
+const asRecorded: Pace = { maxIdleMs: 3_000 };
+
+export function scriptsOfRun(run: FocusedRun): readonly Script[] {
+  const { history, plan } = run;
+  const violation = mainViolation(run);
+  // With several roles, neither "the leader" nor "a majority" names any nodes.
+  if (violation === undefined || (plan.roles?.length ?? 1) > 1) return [];
+  const atMs = (occurredAt(run, violation) ?? history.time(history.length - 1)) / nanosPerMs;
+  const faults = faultEvents(run, atMs, atMs + slackMs);
+  const elections = electionEvents(run).filter((election) => election.atMs <= atMs);
+  const { counterexample } = violation;
+  const calls = counterexample && acceptsAnyCalls(plan) ? callEvents(run, counterexample) : [];
+  const stepsOf = (events: readonly RunEvent[], pace: Pace): readonly Step[] =>
+    stepsOfEvents([...elections, ...events].toSorted(byTime), plan.nodes, pace);
+  const withCalls = (pace: Pace, rounds: number): Script => ({
+    steps: stepsOf([...faults, ...calls], pace),
+    rounds,
+    hasWorkload: false,
+  });
+  const withWorkload = (pace: Pace, rounds: number): Script => ({
+    steps: [{ kind: 'sleep', ms: leadInMs }, ...stepsOf(faults, pace)],
+    rounds,
+    hasWorkload: true,
+  });
+  return [
+    ...(calls.length === 0 ? [] : [withCalls(eager, 1), withCalls(eager, 10)]),
+    ...(faults.length === 0 ? [] : [withWorkload(asRecorded, 5), withWorkload(brisk, 15)]),
+  ].filter((script) => script.steps.length <= maxSteps && canPrint(script));
+}
+
+/** A partition that replaces another one follows its heal. */
+function byTime(a: RunEvent, b: RunEvent): number {
+  return a.atMs - b.atMs || Number(b.kind === 'heal') - Number(a.kind === 'heal');
+}
