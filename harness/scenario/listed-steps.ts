@@ -43,13 +43,17 @@ async function followSequence(
   calls: readonly PausedCall[],
   lastPauseMs: number,
 ): Promise<void> {
+  let endMs = stage.nowMs();
+  const pause = (ms: number): Promise<void> => stage.sleep(ms === 0 ? 0 : endMs + ms - stage.nowMs());
   for (const { pauseMs, ...call } of calls) {
     if (call.f === awaitWriteCall) {
-      await stage.sleep(pauseMs);
-      await stage.awaitWrite(typeof call.value === 'number' ? call.value : undefined);
+      await pause(pauseMs);
+      // A list of the run's calls has whole milliseconds, and must repeat it exactly.
+      endMs = Math.ceil(await stage.awaitWrite(typeof call.value === 'number' ? call.value : undefined));
     } else {
-      await stage.make({ on: 'nemesis', call, atMs: stage.nowMs() + pauseMs });
+      await stage.make({ on: 'nemesis', call, atMs: endMs + pauseMs });
+      endMs = stage.nowMs();
     }
   }
-  await stage.sleep(lastPauseMs);
+  await pause(lastPauseMs);
 }

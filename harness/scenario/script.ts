@@ -43,8 +43,8 @@ export interface Stage {
   /** In the history's time. */
   nowMs(): number;
   sleep(ms: number): Promise<void>;
-  /** Waits until the workload has written something on a node that is not cut off. Default timeout: `--overtime`. */
-  awaitWrite(timeoutMs?: number): Promise<void>;
+  /** Waits until the workload has written something on a node that is not cut off, and resolves to that time. Default timeout: `--overtime`. */
+  awaitWrite(timeoutMs?: number): Promise<number>;
   /** For a script that replaces the main phase, in which the workload is stopped at first. */
   runWorkload(isRunning: boolean): void;
   /** Keeps the workload off this call's keys. Returns one of them instead, if the workload has already used it. */

@@ -10,6 +10,7 @@ import { defaultFaultsOf } from '../../plan/faults/default-faults.ts';
 import { versionPairs } from '../../plan/faults/version-pair.ts';
 import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { planConfig } from '../../plan/plan-config.ts';
+import { isScenarioFile } from '../../plan/user-files/scenario-file.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import { settingsOf } from '../runner/expected-violations.ts';
 import type { TestCase } from './gate.ts';
@@ -60,9 +61,10 @@ async function runsActions(matrix: Matrix): Promise<boolean> {
   return (await systemFromFile(String(system), String(env))).adapterSteps !== undefined;
 }
 
-/** Fills in the system's default faults if none are given. */
+/** Fills in the system's default faults if none are given. A scenario has its own. */
 async function withFaults(combination: Combination): Promise<readonly Combination[]> {
   const { nemesis, env, system, ...flags } = combination.flags;
+  if (await isScenarioFile(combination.workload)) return [combination];
   if (nemesis !== undefined) return withVersionPairs(combination);
   const file = String(system ?? '');
   const config = configFromArgv(argvOf(combination));
@@ -102,11 +104,12 @@ async function planTestCase(combination: Combination): Promise<TestCase> {
   });
   const { system, environment, faults, timeLimitMs, upgrade, additions } = plan.summary;
   const names = faults.map(({ name }) => name);
+  const subject = plan.summary.scenario?.name ?? workload;
   const pair = upgrade === undefined ? [] : [`${upgrade.from}-to-${upgrade.to}`];
   return {
     name: [
       ...(test === undefined ? [] : [test]),
-      ...(test === workload ? [] : [workload]),
+      ...(test === subject ? [] : [subject]),
       ...(system.name === 'register' ? [] : [system.name]),
       environment,
       ...(names.length === 0 ? ['no-faults'] : names),

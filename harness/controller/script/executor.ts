@@ -77,12 +77,14 @@ export class Executor implements Stage, Disposable {
   }
 
   sleep(ms: number): Promise<void> {
-    return ms === 0 ? Promise.resolve() : new Promise((resolve) => this.#after(ms, resolve));
+    return ms <= 0 ? Promise.resolve() : new Promise((resolve) => this.#after(ms, resolve));
   }
 
-  awaitWrite(timeoutMs?: number): Promise<void> {
-    this.#options.writeWait.begin(this.#options.now(), timeoutMs);
-    return new Promise((resolve) => this.#watchWriteWait(resolve, this.#options.now()));
+  async awaitWrite(timeoutMs?: number): Promise<number> {
+    const { writeWait, now } = this.#options;
+    writeWait.begin(now(), timeoutMs);
+    await new Promise<void>((resolve) => this.#watchWriteWait(resolve, now()));
+    return writeWait.deadline / nanosPerMs;
   }
 
   runWorkload(isRunning: boolean): void {
