@@ -20,6 +20,7 @@ const jsonTypes = {
   why: ['harness/campaigns/why/why-result.ts', 'WhyResult'],
   location: ['harness/run-directory/result-location.ts', 'ResultLocation'],
   finding: ['harness/plan/faults/saved-finding.ts', 'KeptFinding'],
+  'scenario-finding': ['harness/campaigns/gate/findings/scenario-finding.ts', 'ScenarioFinding'],
   doctor: ['harness/doctor/doctor.ts', 'Diagnosis'],
   runs: ['harness/run-directory/list-runs.ts', 'RunListing'],
 } as const;

@@ -26,5 +26,8 @@ export function endingAtViolation(config: SavedConfig, run: FocusedRun): SavedCo
 /** The run's test without its faults and seed. A scenario keeps its timing, since no recording replaces that. */
 export function forOtherSeeds(config: SavedConfig, { plan }: Pick<FocusedRun, 'plan'>): SavedConfig {
   const { timeLimitMs, warmUpMs } = config;
-  return { ...withoutSchedule(config), ...(plan.scenario !== undefined && defined({ timeLimitMs, warmUpMs })) };
+  return {
+    ...withoutSchedule(config),
+    ...(plan.scenario !== undefined && defined({ timeLimitMs, warmUpMs })),
+  };
 }

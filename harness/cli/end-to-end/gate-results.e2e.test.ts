@@ -51,9 +51,7 @@ it('a failed gate resolves to its first failing run', { timeout: 300_000 }, asyn
   expect((await runIn(place.path, ['keep', '--tries', '5'])).stdout).toMatch(/^Kept as /);
   const planned = async (...flags: string[]) =>
     (await runIn(place.path, ['gate', '--dry-run', ...flags])).stdout.split('\n');
-  expect(await planned()).toEqual(
-    Array(5).fill(expect.stringContaining('faultline-findings/stale-read.json')),
-  );
+  expect(await planned()).toEqual(Array(5).fill(expect.stringContaining('faultline-findings/stale-read.')));
   expect(await planned('set')).toHaveLength(6);
 
   await test();

@@ -41,17 +41,16 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect((await place.start('runs')).stderr.replaceAll('\n', ' ')).toMatch(/Latest cause, .* a stale read/);
   const kept = await place.start('keep', '--name', 'old-leader', '--tries', '4');
   expect(kept.stdout).not.toContain('not minimized');
-  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 runs/);
+  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.mjs: reproduced in \d of 4 runs/);
   expect((await place.start('replay', run)).stdout).toContain('The replay is identical');
   const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/✗ old-leader \(saved\).*\n +still invalid in 1 of \d runs?$/m);
   expect(failing.stdout).toMatch(/^2 tests: 1 invalid, 1 valid$/m);
   expect(failing.exitCode).toBe(exitCodes.violation);
 
-  const file = join(place.path, 'faultline-findings', 'old-leader.json');
+  const file = join(place.path, 'faultline-findings', 'old-leader.mjs');
   const text = await readFile(file, 'utf8');
-  // Its faults count from the end of the warm-up, which includes the opening lap.
-  expect(text).toContain('--warm-up 4066ms');
+  expect(text).toContain('await cut(leader1);');
   await writeFile(file, text.replace(' --mutant stale-read', ''));
   const passing = await place.start(...gate);
   expect(passing.stdout.replaceAll(/\s+/g, ' ')).toMatch(

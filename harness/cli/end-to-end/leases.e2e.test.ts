@@ -35,10 +35,10 @@ describe('a lease on the wall clock', { timeout: 400_000 }, () => {
     await place.start('keep');
     const [name = ''] = await readdir(join(place.path, 'faultline-findings'));
     const path = join('faultline-findings', name);
-    const { calls } = JSON.parse(await readFile(join(place.path, path), 'utf8'));
-    expect(calls[1]).toMatchObject({ f: 'bump-clock', value: { targets: 'primaries', byMs: -30_000 } });
-    const again = 'test register --env sim --mutant wall-clock-lease --seed 9 --faults';
-    expect((await runIn(place.path, [...again.split(' '), path])).exitCode).toBe(exitCodes.violation);
+    const text = await readFile(join(place.path, path), 'utf8');
+    expect(text).toMatch(/await cut\(leader1\);.*await bumpClock\(leader1, \{"byMs":-30000\}\);/s);
+    const again = ['test', path, ...'--env sim --mutant wall-clock-lease --seed 9'.split(' ')];
+    expect((await runIn(place.path, again)).exitCode).toBe(exitCodes.violation);
   });
 
   it('is not held against the correct register', async () => {
