@@ -1,6 +1,9 @@
 // Follows the faults of a run, to tell when a correct store has a leader and acknowledges calls. Pure.
 
+import type { PlanSummary } from '../../../facts/plan-summary.ts';
 import type { FaultEvent, Grudge } from './run-events.ts';
+
+export type Cluster = Pick<PlanSummary, 'nodes' | 'nodesAvailableWithMajority'>;
 
 /** A node with one of these faults takes no part in the cluster. */
 const stoppingFaults = ['kill', 'power', 'terminate', 'pause', 'freeze'];
@@ -19,9 +22,12 @@ export function afterEvent(active: readonly FaultEvent[], event: FaultEvent): re
 
 /**
  * The majority that a scenario may wait for: its nodes run, hear each other, and have no link to any other running node. Empty if
- * there is none, or if the effect of a fault is not known that well.
+ * there is none, or if the effect of a fault is not known that well. A store that has not declared that a majority is enough needs
+ * all its nodes.
  */
-export function servingMajority(nodes: readonly string[], active: readonly FaultEvent[]): readonly string[] {
+export function servingMajority(cluster: Cluster, active: readonly FaultEvent[]): readonly string[] {
+  const { nodes, nodesAvailableWithMajority } = cluster;
+  const quorum = nodesAvailableWithMajority?.length ? Math.floor(nodes.length / 2) + 1 : nodes.length;
   const harmful = active.filter(({ fault }) => !harmlessFaults.includes(fault));
   if (!harmful.every((fault) => stopsNodes(fault) || fault.grudge !== undefined)) return [];
   const running = nodes.filter((node) => !harmful.some((fault) => fault.nodes.includes(node)));
@@ -35,7 +41,7 @@ export function servingMajority(nodes: readonly string[], active: readonly Fault
         return hears(member, other) === isInside && hears(other, member) === isInside;
       }),
     );
-  return groups.find((group) => 2 * group.length > nodes.length && isClosed(group)) ?? [];
+  return groups.find((group) => group.length >= quorum && isClosed(group)) ?? [];
 }
 
 export function drops(grudge: Grudge, to: string, from: string): boolean {

@@ -10,13 +10,17 @@ const isolate = (node: string): Step => {
 };
 
 /** The bodies of the run's scenarios. Its steps are a second apart, and `leaders` has the second at which each node was elected. */
-async function scenariosOf(steps: readonly Step[], leaders: readonly [string, number][] = []) {
+async function scenariosOf(
+  steps: readonly Step[],
+  leaders: readonly [string, number][] = [],
+  nodesAvailableWithMajority = ['n1', 'n2', 'n3'],
+) {
   const run = await scriptedRun(steps);
   const claims = leaders.map(([node, seconds], term) => ({ time: seconds * 1e9, wallMs: 0, node, term }));
   const checker = { checker: 'linearizable', model: 'cas-register' } as const;
   const scripts = scriptsOfRun({
     ...run,
-    plan: { ...run.plan, checker },
+    plan: { ...run.plan, checker, nodesAvailableWithMajority },
     watched: { leaders: claims, logs: [] },
   });
   return scripts.map((script) =>
@@ -66,6 +70,11 @@ it('waits neither for a write nor for a leader that a minority had', async () =>
   expect(withoutMajority.join()).not.toContain('leader()');
 });
 
+it('does not wait for a majority of a store that may need all its nodes', async () => {
+  const [calls] = await scenariosOf([isolate('n1'), 'n2 write x 2', 'n1 read x'], [], []);
+  expect(calls).toContain('await write(node2, key, 2);');
+});
+
 it.each<[string, Step]>([
   ['one direction of a link is cut', { f: 'start-partition', evidence: { grudge: { n1: ['n2'] } } }],
   ["a fault of the adapter's is active", { f: 'start-flood', evidence: {} }],
@@ -79,12 +88,7 @@ it.each<[string, Step]>([
 });
 
 it('repeats the calls on fresh keys, and the faults alone under the workload', async () => {
-  const [, repeated, faultsAlone] = await scenariosOf([
-    'n1 write x 1',
-    kill('n1'),
-    start('n1'),
-    'n1 read x',
-  ]);
+  const [, repeated, faultsAlone] = await scenariosOf(['n1 write x 1', kill('n1'), start('n1'), 'n1 read x']);
   expect(repeated).toContain('const key = `kept-${round}`;');
   expect(faultsAlone).toEqual([
     'await startWorkload();',

@@ -31,7 +31,7 @@ export function scriptsOfRun(run: FocusedRun): readonly Script[] {
   const { counterexample } = violation;
   const calls = counterexample && acceptsAnyCalls(plan) ? callEvents(run, counterexample) : [];
   const stepsOf = (events: readonly RunEvent[], pace: Pace): readonly Step[] =>
-    stepsOfEvents([...elections, ...events].toSorted(byTime), plan.nodes, pace);
+    stepsOfEvents([...elections, ...events].toSorted(byTime), plan, pace);
   const withCalls = (pace: Pace, rounds: number): Script => ({
     steps: stepsOf([...faults, ...calls], pace),
     rounds,

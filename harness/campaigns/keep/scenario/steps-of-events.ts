@@ -3,7 +3,7 @@
 
 import type { Json } from '../../../../checkers/json.ts';
 import { verbOf } from '../../../scenario/verb-names.ts';
-import { afterEvent, drops, servingMajority } from './active-faults.ts';
+import { afterEvent, type Cluster, drops, servingMajority } from './active-faults.ts';
 import { NodeNames } from './node-names.ts';
 import type { CallEvent, ElectionEvent, FaultEvent, Grudge, RunEvent } from './run-events.ts';
 import type { Argument, Step } from './step.ts';
@@ -18,16 +18,12 @@ const maxSleepMs = 5_000;
 const minSleepMs = 5;
 
 /** `events` are in order of time. */
-export function stepsOfEvents(
-  events: readonly RunEvent[],
-  nodes: readonly string[],
-  pace: Pace,
-): readonly Step[] {
+export function stepsOfEvents(events: readonly RunEvent[], cluster: Cluster, pace: Pace): readonly Step[] {
   const first = events.findIndex(({ kind }) => kind !== 'election');
   // Of the elections before the first step, only the last one matters.
   const relevant = events.slice(Math.max(0, first - 1));
   const hasLeaders = events.some(({ kind }) => kind === 'election');
-  const writer = new StepWriter(nodes, hasLeaders, pace, events[first]?.atMs ?? 0);
+  const writer = new StepWriter(cluster, hasLeaders, pace, events[first]?.atMs ?? 0);
   for (const [index, event] of relevant.entries()) {
     if (event.kind === 'election') writer.addElection(event);
     else if (event.kind !== 'call') writer.addFault(event);
@@ -38,7 +34,7 @@ export function stepsOfEvents(
 
 class StepWriter {
   readonly steps: Step[] = [];
-  readonly #nodes: readonly string[];
+  readonly #cluster: Cluster;
   readonly #pace: Pace;
   readonly #names: NodeNames;
   #active: readonly FaultEvent[] = [];
@@ -47,10 +43,10 @@ class StepWriter {
   /** The time in the run that the steps have reached. */
   #nowMs: number;
 
-  constructor(nodes: readonly string[], hasLeaders: boolean, pace: Pace, startMs: number) {
-    this.#nodes = nodes;
+  constructor(cluster: Cluster, hasLeaders: boolean, pace: Pace, startMs: number) {
+    this.#cluster = cluster;
     this.#pace = pace;
-    this.#names = new NodeNames(nodes, hasLeaders, (step) => this.steps.push(step));
+    this.#names = new NodeNames(cluster.nodes, hasLeaders, (step) => this.steps.push(step));
     this.#nowMs = startMs;
   }
 
@@ -94,7 +90,7 @@ class StepWriter {
   }
 
   #addPartition(grudge: Grudge): void {
-    const side = cutOffSide(grudge, this.#nodes);
+    const side = cutOffSide(grudge, this.#cluster.nodes);
     if (side !== undefined) return this.#addVerb('cut', [this.#names.targets(side)]);
     const rows = Object.entries(grudge).filter(([, senders]) => senders.length > 0);
     const named = rows.map(
@@ -116,7 +112,7 @@ class StepWriter {
   }
 
   #majority(): readonly string[] {
-    return servingMajority(this.#nodes, this.#active);
+    return servingMajority(this.#cluster, this.#active);
   }
 }
 
