@@ -2,6 +2,7 @@
 
 import { mutants } from '../../../cluster/built-in/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/built-in/mutants/mutant.ts';
+import { defined } from '../../core/defined.ts';
 import { readBugSets } from '../raft-rules/bug-sets.ts';
 
 export interface InjectedBug {
@@ -27,11 +28,20 @@ export function registerBugs(): readonly InjectedBug[] {
 /** Not a fuzz campaign, whose trials of the built-in register replay exactly and are kept whole. */
 function testOfMutant({ name, workload = 'register', nemesis, unmasking }: Mutant): readonly string[] {
   const { nodes = 3, groups, snapshotEvery } = unmasking;
+  const flags = defined({
+    env: 'sim',
+    mutant: name,
+    nemesis: nemesis.join(',') || 'none',
+    nodes,
+    groups,
+    'snapshot-every': snapshotEvery,
+    'time-limit': '20s',
+    rate: 100,
+  });
   return [
-    ...['test', workload, '--env', 'sim', '--mutant', name, '--nodes', String(nodes)],
-    ...['--nemesis', nemesis.join(',') || 'none', '--time-limit', '20s', '--rate', '100'],
-    ...(groups === undefined ? [] : ['--groups', String(groups)]),
-    ...(snapshotEvery === undefined ? [] : ['--snapshot-every', String(snapshotEvery)]),
+    'test',
+    workload,
+    ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, String(value)]),
   ];
 }
 

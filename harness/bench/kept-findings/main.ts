@@ -31,14 +31,14 @@ function chooseBugs(set: string, every: number, only: string | undefined): reado
     ['register', registerBugs()],
     ['raft', raftBugs(join(checkout, 'harness/bench/raft-rules/testdata'))],
   ]);
-  const bugs = sets.get(set);
-  if (bugs === undefined) throw unknownName('--set', set, [...sets.keys()]);
-  if (only === undefined) return bugs.filter((_, index) => index % every === 0);
-  const names = bugs.map(({ name }) => name);
+  const all = sets.get(set);
+  if (all === undefined) throw unknownName('--set', set, [...sets.keys()]);
+  if (only === undefined) return all.filter((_, index) => index % every === 0);
+  const names = all.map(({ name }) => name);
   return only.split(',').map((name) => {
-    const bug = bugs[names.indexOf(name)];
-    if (bug === undefined) throw unknownName('--only', name, names);
-    return bug;
+    const named = all[names.indexOf(name)];
+    if (named === undefined) throw unknownName('--only', name, names);
+    return named;
   });
 }
 

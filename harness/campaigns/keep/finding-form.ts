@@ -1,4 +1,4 @@
-// The forms in which `keep` can save one finding. Pure.
+// The forms in which `keep` can save one finding.
 
 import { findingText, type KeptFinding } from '../../plan/faults/saved-finding.ts';
 import type { SavedTrial } from '../fuzz/corpus.ts';

@@ -51,10 +51,9 @@ describe('a run that was a scenario', { timeout: 300_000 }, () => {
 
   it('is kept with the runs so far after Ctrl-C', async () => {
     const keep = place.start('keep', '--name', 'interrupted');
-    keep.stderr.on(
-      'data',
-      (text) => void (String(text).includes('reproduced in 1 of') && keep.kill('SIGINT')),
-    );
+    keep.stderr.on('data', (text) => {
+      if (String(text).includes('reproduced in 1 of')) keep.kill('SIGINT');
+    });
     const { stdout, stderr, exitCode } = await keep;
     expect(stderr).toContain('Stopping');
     expect(stdout).toMatch(/^Kept as faultline-findings\/interrupted\.mjs: reproduced in \d of \d runs?\./);

@@ -1,4 +1,4 @@
-// What led to a run's violation, in order of time: faults, heals, elections, and the calls that prove it. Pure.
+// What led to a run's violation, in order of time: faults, heals, elections, and the calls that prove it.
 
 import type { Counterexample } from '../../../../checkers/counterexample.ts';
 import {

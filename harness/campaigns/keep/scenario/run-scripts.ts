@@ -1,4 +1,4 @@
-// The scripts that may repeat a run's violation with other seeds, the simplest first. Pure.
+// The scripts that may repeat a run's violation with other seeds, the simplest first.
 
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { type FocusedRun, mainViolation } from '../../runner/main-violation.ts';

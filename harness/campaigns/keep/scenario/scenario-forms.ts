@@ -1,4 +1,4 @@
-// The forms of a finding that are scenarios: those made from a run's steps, or the scenario that the run had. Pure.
+// The forms of a finding that are scenarios: those made from a run's steps, or the scenario that the run had.
 
 import { dirname, extname, relative, resolve } from 'node:path';
 import { defined } from '../../../core/defined.ts';

@@ -1,5 +1,5 @@
 // Turns the events of a run into steps. A step waits only for what a correct store must do: elect a leader, and acknowledge a call,
-// while a majority serves. Every other pause is a sleep. Pure.
+// while a majority serves. Every other pause is a sleep.
 
 import type { Json } from '../../../../checkers/json.ts';
 import { verbOf } from '../../../scenario/verb-names.ts';
