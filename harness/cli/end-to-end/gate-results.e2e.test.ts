@@ -48,7 +48,9 @@ it('a failed gate resolves to its first failing run', { timeout: 300_000 }, asyn
   expect(await page('/?system=register-stale')).toContain(`href="/runs/${gate.id}/report.html"`);
   expect(await page(`/runs/${gate.id}/report.html`)).toContain('2 tests');
 
-  expect((await runIn(place.path, ['keep', '--tries', '5'])).stdout).toMatch(/^Kept as /);
+  expect((await runIn(place.path, ['keep', '--tries', '5', '--time-budget', '10m'])).stdout).toMatch(
+    /^Kept as /,
+  );
   const planned = async (...flags: string[]) =>
     (await runIn(place.path, ['gate', '--dry-run', ...flags])).stdout.split('\n');
   expect(await planned()).toEqual(Array(5).fill(expect.stringContaining('faultline-findings/stale-read.')));

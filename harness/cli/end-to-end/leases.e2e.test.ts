@@ -32,7 +32,7 @@ describe('a lease on the wall clock', { timeout: 400_000 }, () => {
     const { stdout } = await place.start('why');
     expect(stdout).toMatch(/1\. Cut (n\d) from .*\s+2\. Set the clock of \1 back by 30 s/);
     expect(stdout).not.toContain('forward');
-    await place.start('keep');
+    await place.start('keep', '--tries', '2', '--time-budget', '10m');
     const [name = ''] = await readdir(join(place.path, 'faultline-findings'));
     const path = join('faultline-findings', name);
     const text = await readFile(join(place.path, path), 'utf8');
