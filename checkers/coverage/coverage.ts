@@ -11,7 +11,7 @@ import {
   violated,
 } from '../checklist.ts';
 import { keptUnsyncedData } from '../faults/fault-effects.ts';
-import { type FaultBandLike, faultCalls, faultSpans } from '../faults/fault-spans.ts';
+import { type FaultBandLike, type FaultSpan, faultCalls, faultSpans } from '../faults/fault-spans.ts';
 import { recoveryGoal } from '../faults/liveness.ts';
 import { callItem, countSuccesses, overlapItems, type Successes, servedIn } from './call-coverage.ts';
 import type { CoverageItem } from './coverage-item.ts';
@@ -30,14 +30,18 @@ export interface CoveragePlan {
   /** The faults that were requested. */
   readonly faults: readonly FaultBandLike[];
   readonly targets?: readonly NamedTarget[] | undefined;
+  /** Present if a scenario orders the faults. It need not use each, and it ends at any step that it cannot make. */
+  readonly scenario?: object | undefined;
 }
 
 const anyCall: Goal = { kind: 'call', name: 'any call' };
 const unsyncedDataCaveat = 'power only stopped the nodes, whose disks kept unsynced data';
 
 export function coverageGoals(plan: CoveragePlan): readonly Goal[] {
-  const { required, faults, targets = [] } = plan;
-  const untargeted = faults.filter(({ name }) => !targets.some(({ fault }) => fault === name));
+  const { required, faults, targets = [], scenario } = plan;
+  const untargeted = (scenario === undefined ? faults : []).filter(
+    ({ name }) => !targets.some(({ fault }) => fault === name),
+  );
   const overlaps = required.map((name): Goal => ({ kind: 'overlap', name }));
   return [
     ...untargeted.map(({ name }): Goal => ({ kind: 'fault', name })),
@@ -59,7 +63,7 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
     name: 'coverage',
     async check(history) {
       const spans = faultSpans(history, plan.faults);
-      const faults = faultCoverage(history, plan.faults, plan.targets);
+      const faults = faultCoverage(history, owedFaults(plan, spans), plan.targets);
       const ok = countSuccesses(history, spans);
       const faultCount = Object.values(effectCounts(faults)).reduce((sum, count) => sum + count, 0);
       const items = [
@@ -94,6 +98,13 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
       };
     },
   };
+}
+
+function owedFaults(
+  { faults, scenario }: CoveragePlan,
+  spans: readonly FaultSpan[],
+): readonly FaultBandLike[] {
+  return faults.filter(({ name }) => scenario === undefined || spans.some(({ fault }) => fault === name));
 }
 
 function periodsOf(f: string, plan: CoveragePlan): readonly ('before' | 'after')[] {

@@ -25,6 +25,8 @@ const excludedSettings = [
   'failoverTimeoutMs',
 ] as const;
 
+export const faultFlags: readonly string[] = excludedSettings.map((name) => settings[name].flag);
+
 /** They check any calls on any keys. The others rely on their workload, for example to drain a queue or to wait for replicas. */
 const selfSufficient = [
   'linearizable',
@@ -43,7 +45,7 @@ export function withScenarioFaults(config: TestConfig, scenario: Scenario): Test
   const excluded = excludedSettings.find((name) => config[name] !== undefined);
   if (excluded !== undefined)
     throw new UsageError(
-      `--${settings[excluded].flag}: a scenario orders its own faults, so it takes no others`,
+      `${nameOf(config)}: a scenario orders its own faults, so it cannot run with --${settings[excluded].flag} or in a campaign`,
     );
   const byVerb = faultsByVerb(
     typeof config.system === 'object' ? Object.keys(config.system.faults ?? {}) : [],
@@ -61,7 +63,7 @@ export function withScenario(plan: TestPlan, config: TestConfig, scenario: Scena
   const name = nameOf(config);
   if (unknown !== undefined) {
     const calls = vocabulary.calls.join(', ') || 'none, because its checker relies on its own calls';
-    const others = `the workload ${plan.workload.name} has these calls: ${calls}`;
+    const others = `the verbs in docs/reference/scenarios.md, and these calls of the workload ${plan.workload.name}: ${calls}`;
     throw new UsageError(`${name}: unknown verb '${unknown}'; ${allowedInstead(unknown, known, others)}`);
   }
   const { timeLimitMs } = plan.summary;

@@ -1,5 +1,5 @@
 // Which verbs there are, and which of them a scenario takes. A run must know its faults before the nodes start, so it reads the
-// scenario's parameter, as Playwright and Vitest do for fixtures. Pure.
+// scenario's parameter, as Playwright and Vitest do for fixtures.
 
 import { stormFault } from '../facts/storm-conditions.ts';
 import { faultBands, faultNames } from '../nemesis/registry.ts';

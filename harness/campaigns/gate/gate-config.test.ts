@@ -40,7 +40,7 @@ describe('matrixOf', () => {
   it('turns lists into axes, and other settings into flags', () => {
     expect(
       of({
-        workload: ['register', 'set'],
+        workload: ['a.mjs', 'b.mjs'],
         system: 'etcd',
         nemesis: [['partition', 'kill'], ['pause'], []],
         seeds: [4, 5],
@@ -50,7 +50,7 @@ describe('matrixOf', () => {
       }),
     ).toEqual({
       test: 'a',
-      workloads: ['register', 'set'],
+      workloads: ['./a.mjs', './b.mjs'],
       axes: { env: ['local'], system: ['./etcd'], nemesis: ['partition,kill', 'pause', 'none'] },
       seeds: [4, 5],
       hasRandomSeeds: false,

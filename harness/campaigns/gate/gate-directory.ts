@@ -40,6 +40,7 @@ const gateSchema = v.looseObject({
     v.looseObject({
       name: v.pipe(v.string(), v.regex(/^(?!\.+$)[\w.-]+$/)),
       workload: v.string(),
+      scenario: v.exactOptional(v.string()),
       system: v.string(),
       environment: v.string(),
       faults: texts,

@@ -64,6 +64,8 @@ export interface TestCase {
   /** The name of the configuration file entry (`GateTest`) that it was expanded from. */
   readonly test?: string;
   readonly workload: string;
+  /** The name of its scenario, if it has one. */
+  readonly scenario?: string;
   readonly system: string;
   readonly environment: string;
   readonly faults: readonly string[];

@@ -10,6 +10,7 @@ import { defaultFaultsOf } from '../../plan/faults/default-faults.ts';
 import { versionPairs } from '../../plan/faults/version-pair.ts';
 import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { planConfig } from '../../plan/plan-config.ts';
+import { faultFlags } from '../../plan/plan-scenario.ts';
 import { isScenarioFile } from '../../plan/user-files/scenario-file.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import { settingsOf } from '../runner/expected-violations.ts';
@@ -21,7 +22,7 @@ export async function planTests(matrices: readonly Matrix[], rounds: number): Pr
   const lists: (readonly Combination[])[] = [];
   for (const matrix of matrices) {
     const chosen = matrix.workloads ?? (await servedWorkloads(matrix));
-    lists.push(combinationsOf({ ...matrix, workloads: chosen }, rounds));
+    lists.push(await withOwnFaults(combinationsOf({ ...matrix, workloads: chosen }, rounds)));
   }
   const tests = new Map<string, TestCase>();
   const combinations = await Promise.all(interleaved(lists).map(withFaults));
@@ -33,6 +34,23 @@ export async function planTests(matrices: readonly Matrix[], rounds: number): Pr
     tests.set(name, { ...testCase, name });
   }
   return [...tests.values()];
+}
+
+/** A scenario orders its own faults, so it runs once however many sets of faults its matrix has. */
+async function withOwnFaults(combinations: readonly Combination[]): Promise<readonly Combination[]> {
+  const kept: Combination[] = [];
+  const scenarios = new Set<string>();
+  for (const combination of combinations) {
+    if (!(await isScenarioFile(combination.workload))) {
+      kept.push(combination);
+      continue;
+    }
+    const flags = Object.entries(combination.flags).filter(([flag]) => !faultFlags.includes(flag));
+    const scenario = { ...combination, flags: Object.fromEntries(flags) };
+    if (!scenarios.has(JSON.stringify(scenario))) kept.push(scenario);
+    scenarios.add(JSON.stringify(scenario));
+  }
+  return kept;
 }
 
 /** The workloads that every system in the matrix supports. */
@@ -61,7 +79,7 @@ async function runsActions(matrix: Matrix): Promise<boolean> {
   return (await systemFromFile(String(system), String(env))).adapterSteps !== undefined;
 }
 
-/** Fills in the system's default faults if none are given. A scenario has its own. */
+/** Fills in the system's default faults if none are given. */
 async function withFaults(combination: Combination): Promise<readonly Combination[]> {
   const { nemesis, env, system, ...flags } = combination.flags;
   if (await isScenarioFile(combination.workload)) return [combination];
@@ -104,7 +122,8 @@ async function planTestCase(combination: Combination): Promise<TestCase> {
   });
   const { system, environment, faults, timeLimitMs, upgrade, additions } = plan.summary;
   const names = faults.map(({ name }) => name);
-  const subject = plan.summary.scenario?.name ?? workload;
+  const scenario = plan.summary.scenario?.name;
+  const subject = scenario ?? workload;
   const pair = upgrade === undefined ? [] : [`${upgrade.from}-to-${upgrade.to}`];
   return {
     name: [
@@ -128,7 +147,7 @@ async function planTestCase(combination: Combination): Promise<TestCase> {
     faults: names,
     ...settingsOf(plan),
     ...(warnings.length > 0 && { warnings }),
-    ...defined({ upgrade, additions, neverValid }),
+    ...defined({ scenario, upgrade, additions, neverValid }),
     seed,
     timeLimitMs,
     words: argv,

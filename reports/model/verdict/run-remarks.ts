@@ -63,8 +63,8 @@ export function ignoredLines({ verdict, result }: TestRun): readonly string[] {
 }
 
 function unappliedFaults({ plan, history }: TestRun): readonly string[] {
-  // A minimized run lists its fault calls, and leaves out the other faults on purpose.
-  if ('faultCalls' in (plan.config ?? {})) return [];
+  // A minimized run lists its fault calls, and leaves out the other faults on purpose. So may a scenario.
+  if ('faultCalls' in (plan.config ?? {}) || plan.scenario !== undefined) return [];
   return faultTotals(faultActions(history, plan.faults), plan.faults)
     .filter(({ applied }) => applied === 0)
     .map(({ name }) => name);

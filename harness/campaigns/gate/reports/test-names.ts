@@ -6,9 +6,10 @@ import { faultsText } from '../../../facts/version-pair.ts';
 import type { TestCase } from '../gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 
-export function titleOf({ test, workload, system }: TestCase): string {
-  const what = system === 'register' ? workload : `${workload} on ${system}`;
-  return test === undefined || test === workload ? what : `${test}: ${what}`;
+export function titleOf({ test, workload, scenario, system }: TestCase): string {
+  const subject = scenario ?? workload;
+  const what = system === 'register' ? subject : `${subject} on ${system}`;
+  return test === undefined || test === subject ? what : `${test}: ${what}`;
 }
 
 export function faultsOf({ faults, upgrade }: TestCase): string {

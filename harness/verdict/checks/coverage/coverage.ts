@@ -1,7 +1,7 @@
 // Checks that the run exercised what its plan asks for: calls succeeded, and each fault took effect.
 
 import { successfulOperations } from '../../../../checkers/coverage/call-coverage.ts';
-import { type CoveragePlan, coverage } from '../../../../checkers/coverage/coverage.ts';
+import { coverage } from '../../../../checkers/coverage/coverage.ts';
 import { faultOutage } from '../../../../checkers/excused-event.ts';
 import { recoveryGoal } from '../../../../checkers/faults/liveness.ts';
 import { isOnChecklist } from '../../../../checkers/items.ts';
@@ -17,17 +17,10 @@ export async function checkStats(run: CheckedRun): Promise<Outcome> {
   return asOneCheck('stats', await runChecker(stats(), run), served);
 }
 
-/** A scenario may take a verb that it does not come to use. It ends at any step that it cannot make. */
-function owedPlan({ plan, timeline }: CheckedRun): CoveragePlan {
-  if (plan.scenario === undefined) return plan;
-  const applied = timeline.calls.filter(({ outcome }) => outcome.status === 'applied');
-  return { ...plan, faults: plan.faults.filter(({ from }) => applied.some(({ f }) => from.includes(f))) };
-}
-
 export async function checkCoverage(run: CheckedRun, earlier: Required<Outcome>): Promise<Outcome> {
   const { served } = successfulOperations(run.timeline.history);
   const stall = earlier.items.filter(isOnChecklist).find(({ kind }) => kind === recoveryGoal.kind);
-  const covered = asItems('coverage', await runChecker(coverage(owedPlan(run), stall), run), served);
+  const covered = asItems('coverage', await runChecker(coverage(run.plan, stall), run), served);
   const targets = leaderTargets(run);
   const outcome = withItems(withOpenItems(covered, targets.open), targets.gaps);
   // An outage during a fault is not excused where it is the violation.
