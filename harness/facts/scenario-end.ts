@@ -12,4 +12,4 @@ export type ScenarioEnd = { readonly steps: number } & (
 );
 
 /** The member of an invocation's `ext` that has the place of its step. */
-export const stepField = 'step';
+export const stepField = 'faultline/step';

@@ -35,7 +35,7 @@ async function run(scenario: Scenario | undefined, config: Partial<TestConfig> =
     ...verdict,
     ops,
     main,
-    steps: ops.filter(({ ext }) => ext?.['step'] !== undefined),
+    steps: ops.filter(({ ext }) => ext?.['faultline/step'] !== undefined),
     path: directory.path,
   };
 }

@@ -72,6 +72,12 @@ describe('a client that follows the leader', () => {
     expect(client.triedNodes?.()?.at(-1)).toBe('n3');
   });
 
+  it("stays at its own node for a scenario's call", async () => {
+    const { client, asked } = await cluster([409, 200, 200], 3);
+    expect(await client.invokeDirectly?.(write, neverAborted())).toMatchObject({ type: 'fail' });
+    expect(asked).toEqual(['n1']);
+  });
+
   it('does not follow a refusal to a node that it must avoid, but still begins at its own', async () => {
     const { client, asked } = await cluster([409, 200, 200], 2);
     client.avoid?.((node) => node !== 'n3');

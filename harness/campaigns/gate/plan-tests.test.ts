@@ -38,3 +38,15 @@ it("uses the system's default faults unless others are given", async () => {
     `test register --env local --system ${file} --nemesis kill --nodes 3 --seed 1`,
   ]);
 });
+
+it('runs a scenario once, with its own faults, beside a workload with two sets of faults', async () => {
+  const file = join(directory, 'incident.mjs');
+  await writeFile(file, 'export async function scenario({ pause, resume }) {}');
+  const axes = { nemesis: ['kill', 'partition'] };
+  const tests = await planTests([{ workloads: ['set', file], seeds: [1], flags: {}, axes }], 1);
+  expect(tests.map(({ name }) => name)).toEqual([
+    'set-local-kill-seed-1',
+    'set-local-partition-seed-1',
+    'incident-local-pause-seed-1',
+  ]);
+});

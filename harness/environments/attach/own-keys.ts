@@ -22,18 +22,10 @@ export function ownKeys(): OwnKeys {
 }
 
 export function withOwnKeys(client: Client, keys: OwnKeys): Client {
+  const { invokeDirectly } = client;
   return {
-    async invoke(call, signal) {
-      const operations =
-        call.f === 'txn' && Array.isArray(call.value) ? (call.value as Operations) : undefined;
-      if (operations === undefined) {
-        const outcome = await client.invoke(withPrefix(call, keys), signal);
-        const hasKeys = outcome.type === 'ok' && ['list', 'watch', 'poll'].includes(call.f);
-        return hasKeys && outcome.value ? { ...outcome, value: withoutPrefix(outcome.value, keys) } : outcome;
-      }
-      const renamed = operations.map(([f, key, ...others]) => [f, keyOf(key, keys), ...others]);
-      return withOldKeys(await client.invoke({ ...call, value: renamed }, signal), operations);
-    },
+    invoke: renamingKeys((call, signal) => client.invoke(call, signal), keys),
+    invokeDirectly: invokeDirectly && renamingKeys(invokeDirectly, keys),
     get isSpent() {
       return client.isSpent ?? false;
     },
@@ -41,6 +33,19 @@ export function withOwnKeys(client: Client, keys: OwnKeys): Client {
     triedNodes: client.triedNodes,
     avoid: client.avoid,
     close: () => client.close(),
+  };
+}
+
+function renamingKeys(invoke: Client['invoke'], keys: OwnKeys): Client['invoke'] {
+  return async (call, signal) => {
+    const operations = call.f === 'txn' && Array.isArray(call.value) ? (call.value as Operations) : undefined;
+    if (operations === undefined) {
+      const outcome = await invoke(withPrefix(call, keys), signal);
+      const hasKeys = outcome.type === 'ok' && ['list', 'watch', 'poll'].includes(call.f);
+      return hasKeys && outcome.value ? { ...outcome, value: withoutPrefix(outcome.value, keys) } : outcome;
+    }
+    const renamed = operations.map(([f, key, ...others]) => [f, keyOf(key, keys), ...others]);
+    return withOldKeys(await invoke({ ...call, value: renamed }, signal), operations);
   };
 }
 

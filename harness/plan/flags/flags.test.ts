@@ -138,7 +138,10 @@ const flags: Readonly<
   'base-image': ['--env docker --base-image x', { docker: { baseImage: 'x' } }],
   'node-memory': ['--env docker --node-memory 100', { docker: { memoryMiB: 100 } }],
   settings: ['--env sim --system etcd --settings snapshotEntries=7', { settings: { snapshotEntries: 7 } }],
-  'fault-calls': ['--nemesis kill --fault-calls [[9,"kill","one"]]', { script: { replaces: 'timed faults' } }],
+  'fault-calls': [
+    '--nemesis kill --fault-calls [[9,"kill","one"]]',
+    { script: { replaces: 'timed faults' } },
+  ],
   'stop-clients': [
     '--stop-clients 1@2s,3',
     {

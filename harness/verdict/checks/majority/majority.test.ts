@@ -132,3 +132,15 @@ test.each([
   const { result } = sorted(judgeMajority(judgedRun(plan, history, { exits: [] }, false)));
   expect(result?.validity).toBe(validity);
 });
+
+test.each([
+  [
+    'pauses, and then fails once on each node',
+    (_: string, at: number) => (at === 25 ? false : undefined),
+    'none',
+  ],
+  ['pauses, and then keeps failing', (_: string, at: number) => (at >= 12 ? false : undefined), 'invalid'],
+])('a scenario that %s', (_, acknowledges, validity) => {
+  const { result } = outcomeOf([kill(2, 'n1'), restart], acknowledges, { scenario: { name: 'incident' } });
+  expect(result?.validity ?? 'none').toBe(validity);
+});

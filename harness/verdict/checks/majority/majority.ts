@@ -3,6 +3,7 @@
 import type { CheckResult } from '../../../../checkers/checker.ts';
 import { excused } from '../../../../checkers/excused-event.ts';
 import { liveness } from '../../../../checkers/faults/liveness.ts';
+import type { History } from '../../../../checkers/history/history.ts';
 import type { Op } from '../../../../checkers/history/operation.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
@@ -129,9 +130,12 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
   const writes = run.timeline.writesBetween(0, period.to).filter(({ index }) => index > period.from);
   const servedAt = writes.filter(({ type }) => type === 'ok').map(({ time }) => time);
   const members = clientNodes(run.plan).filter((node) => period.majority.includes(node));
+  const pauses = run.plan.scenario === undefined ? [] : pausesIn(period, writes, history);
+  const ends = [...servedAt, ...pauses.flat(), history.time(period.to)].toSorted((a, b) => a - b);
+  const pauseStarts = new Set(pauses.map(([start]) => start));
   let from = history.time(period.from);
-  for (const to of [...servedAt, history.time(period.to)]) {
-    if (to - from >= timeoutNanos) {
+  for (const to of ends) {
+    if (to - from >= timeoutNanos && !pauseStarts.has(from)) {
       const failed = writes.filter((op) => from < op.time && op.time <= to && !isAnswer(op));
       // Any member may lead by now, so each must have failed a write that began late in the outage.
       const asked = failed
@@ -142,6 +146,22 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
     from = to;
   }
   return undefined;
+}
+
+/** The long times in which a scenario tried no write. They are no outage, even if the next attempt fails on a stale connection. */
+function pausesIn(
+  period: HealthyPeriod,
+  writes: readonly Op[],
+  history: History,
+): readonly (readonly number[])[] {
+  const pauses: (readonly number[])[] = [];
+  let lastEnd = history.time(period.from);
+  for (const { index, time } of writes) {
+    const begun = history.time(history.partner(index));
+    if (begun - lastEnd > minTimeoutMs * nanosPerMs) pauses.push([lastEnd, begun]);
+    lastEnd = time;
+  }
+  return pauses;
 }
 
 /** The nodes to which a call was sent. A client that knows the leader may not have asked its own node. */
