@@ -6,7 +6,12 @@ import type { PlannedAdditions } from './additions.ts';
 /** The run's plan, as written to run.json. */
 export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   /** Present if a scenario takes the place of the main phase. `workload` is the name or the path of what runs around it. */
-  readonly scenario?: { readonly name: string; readonly workload?: string };
+  readonly scenario?: {
+    readonly name: string;
+    readonly workload?: string;
+    /** It was typed as `faultline cluster` commands, so other clients may have used the store too. */
+    readonly isByHand?: true;
+  };
   /** The functions whose success shows that the system has recovered. */
   readonly progressCalls?: readonly string[];
   /** The functions that the closing lap compares with the warm-up. */

@@ -1,6 +1,10 @@
 // How a user's scenario ended. It is a member of run.json.
 
-export type ScenarioEnd = { readonly steps: number } & (
+export type ScenarioEnd = {
+  readonly steps: number;
+  /** The keys that clients other than Faultline's may have changed. */
+  readonly outsideKeys?: readonly string[];
+} & (
   | { readonly kind: 'finished' }
   | {
       /** A step could not happen, an assertion failed, or the scenario threw another error. */

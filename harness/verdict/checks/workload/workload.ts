@@ -20,6 +20,7 @@ import type { Recovery } from '../recovery/judge-failures.ts';
 import { recoveryOf } from '../recovery/recovery.ts';
 import { judgeActions } from './actions.ts';
 import { withKillsFirst } from './kills-without-files.ts';
+import { withoutOutsideWrites } from './outside-writes.ts';
 
 /** The checks that every run gets. They must not overwrite a user's checker with the same name. */
 const standardParts = [...internalChecks.filter((name) => name !== actions), 'stats', 'coverage', 'costs'];
@@ -47,9 +48,10 @@ async function checkHistory(
   run: CheckedRun,
   deadline: Recovery['deadline'],
 ): Promise<Outcome> {
-  const { timeline, isPartial, knownViolations, budget } = run;
+  const { isPartial, knownViolations, budget } = run;
+  const { history, gaps } = withoutOutsideWrites(run);
   const recording = { isPartial, deadlineExcuse: deadline, known: knownViolations };
-  const found = await checkDespiteIgnoredStatuses(timeline.history, async (ops) =>
+  const found = await checkDespiteIgnoredStatuses(history, async (ops) =>
     withMissingData(checker.name, await checkSafely(checker, ops, budget, recording), ops),
   );
   const result = withKillsFirst(found, run);
@@ -59,6 +61,7 @@ async function checkHistory(
     const signature = `${stableLine(lack.subject ?? name)} missed its deadline`;
     return excusedEvent(signature, lack.sentence ?? result.summary, deadline);
   });
-  const { checked } = successfulOperations(timeline.history);
-  return withItems((name === actions ? asItems : asOneCheck)(name, result, checked), missedDeadlines);
+  const { checked } = successfulOperations(history);
+  const outcome = (name === actions ? asItems : asOneCheck)(name, result, checked);
+  return withItems(outcome, [...missedDeadlines, ...gaps]);
 }
