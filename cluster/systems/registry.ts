@@ -29,6 +29,8 @@ export interface SystemOptions {
   readonly groups?: number;
   /** Log entries between two snapshots. Only Faultline's register takes it. */
   readonly snapshotEvery?: number;
+  /** A killed node loses its unsynced data. Only Faultline's register takes it. */
+  readonly powerLoss?: boolean;
   /** A container image to run instead of the Debian packages. Built-in systems take none. */
   readonly image?: string;
 }

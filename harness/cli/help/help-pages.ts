@@ -189,9 +189,12 @@ export const helpPages: Readonly<Record<string, HelpPage>> = {
   },
   cluster: {
     examples: [
-      ['Start three nodes; Ctrl-C stops them', 'faultline cluster up'],
-      ['In another terminal, isolate a node', 'faultline cluster cut n1'],
+      ['Start three nodes of the built-in register', 'faultline cluster up'],
+      ['Or start your own store', 'faultline cluster up --system ./store.mjs'],
+      ['In another terminal, isolate the leader', 'faultline cluster cut leader'],
+      ['Write 1 to the key x through n2', 'faultline cluster write n2 x 1'],
       ['Show roles, terms and log positions', 'faultline cluster status'],
+      ['Check the session, and print it as a scenario', 'faultline cluster down'],
     ],
   },
   inject: {

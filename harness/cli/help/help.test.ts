@@ -12,7 +12,7 @@ import { configFromFlags } from '../../plan/settings/config-flags.ts';
 import { root } from '../../repository/documents.fixture.ts';
 import { checkOptionsOf } from '../arguments/check-argument.ts';
 import { checkSyntax } from '../arguments/check-arguments.ts';
-import { clusterAction, clusterSyntax } from '../arguments/cluster-arguments.ts';
+import { clusterSyntax, refuseMisplacedArguments } from '../arguments/cluster-arguments.ts';
 import { fuzzSyntax } from '../arguments/fuzz-arguments.ts';
 import { resolveNamedTest } from '../arguments/named-test.ts';
 import { type Command, commands } from '../commands.ts';
@@ -83,7 +83,7 @@ const planners: Readonly<Record<string, (argv: readonly string[]) => unknown>> =
   gate: (argv) => succeeds('gate', ...argv, '--dry-run'),
   check: (argv) => checkOptionsOf(parseArgs(checkSyntax, argv)),
   fuzz: (argv) => fuzzPlan(fuzzOptionsFromFlags(parseArgs(fuzzSyntax, argv))),
-  cluster: (argv) => clusterAction(parseArgs(clusterSyntax, argv)),
+  cluster: (argv) => refuseMisplacedArguments(parseArgs(clusterSyntax, argv)),
   demo: (argv) => succeeds('demo', ...argv),
   list: (argv) => succeeds('list', ...argv),
   runs: (argv) => succeeds('runs', ...argv),

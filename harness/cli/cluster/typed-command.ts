@@ -1,0 +1,142 @@
+// Reads the words of a command as a verb and its arguments: nodes first, then JSON or text. Pure.
+
+import { isJsonObject, type Json, parseJson } from '../../../checkers/json.ts';
+import { allowedInstead } from '../../core/nearest-word.ts';
+import { targetWordsOf } from '../../nemesis/fault-targets.ts';
+import { faultTraits } from '../../nemesis/registry.ts';
+import { ImpossibleStep, parseNodes } from '../../scenario/impossible-step.ts';
+import { type FaultCallName, faultsByVerb, faultVerbsOf, verbOf } from '../../scenario/verb-names.ts';
+
+/** `names` may include `leader` and `followers`. A call to a list is repeated until a node answers. */
+export interface NodesArgument {
+  readonly names: readonly string[];
+  readonly isList: boolean;
+}
+
+export type Argument = NodesArgument | { readonly json: Json };
+
+export interface TypedCommand {
+  readonly verb: string;
+  readonly kind: 'call' | 'fault' | 'other';
+  readonly args: readonly Argument[];
+}
+
+export interface Grammar {
+  readonly nodes: readonly string[];
+  readonly verbs: readonly string[];
+  readonly faults: readonly string[];
+  readonly calls: readonly string[];
+  /** The calls are those of a register, which all take a key. */
+  readonly isRegister: boolean;
+}
+
+export const roleWords: readonly string[] = ['leader', 'followers'];
+
+/** A workload's call with the same name wins. */
+const aliases = new Map([
+  ['add', 'grow'],
+  ['remove', 'shrink'],
+  ['transfer', 'transferLeader'],
+]);
+
+const registerParameters: Readonly<Record<string, readonly string[]>> = {
+  read: ['KEY'],
+  write: ['KEY', 'VALUE'],
+  cas: ['KEY', 'FROM', 'TO'],
+  delete: ['KEY'],
+};
+
+/** Throws ImpossibleStep. */
+export function parseCommand([action = '', ...words]: readonly string[], grammar: Grammar): TypedCommand {
+  const verb = verbNamed(action, grammar);
+  if (grammar.calls.map(verbOf).includes(verb))
+    return { verb, kind: 'call', args: callArguments(verb, words, grammar) };
+  const fault = faultVerbsOf(grammar.faults).get(verb);
+  if (fault !== undefined) return { verb, kind: 'fault', args: faultArguments(fault, words, grammar) };
+  const args = words.map((word) => nodesIn(word, grammar) ?? valueIn(word));
+  if (verb === 'cut' && args.length === 0) throw missingNodes();
+  if (args.length > 2) throw unexpected(words[2]);
+  return { verb, kind: verb === 'cut' || verb === 'heal' ? 'fault' : 'other', args };
+}
+
+/** What can be typed. `until` takes a function. */
+export function actionsOf({ verbs }: Grammar): readonly string[] {
+  const short = [...aliases].filter(([, verb]) => verbs.includes(verb)).map(([alias]) => alias);
+  return [...new Set([...verbs.filter((verb) => verb !== 'until'), ...short, 'down'])];
+}
+
+export function isNodes(argument: Argument): argument is NodesArgument {
+  return 'names' in argument;
+}
+
+function verbNamed(action: string, grammar: Grammar): string {
+  const named = verbOf(action);
+  const verb = grammar.verbs.includes(named) ? named : (aliases.get(named) ?? named);
+  const actions = actionsOf(grammar);
+  if (actions.includes(verb)) return verb;
+  const fault = faultsByVerb([]).get(verb);
+  throw new ImpossibleStep(
+    fault === undefined
+      ? `unknown action; ${allowedInstead(action, actions)}`
+      : `this cluster was started without the fault ${fault}; it needs: faultline cluster up --nemesis ${fault}`,
+  );
+}
+
+function callArguments(verb: string, [first, ...rest]: readonly string[], grammar: Grammar): Argument[] {
+  if (first === undefined) throw missingNodes();
+  const nodes = nodesIn(first, grammar) ?? { names: parseNodes(first, grammar.nodes), isList: false };
+  const parameters = grammar.isRegister ? registerParameters[verb] : undefined;
+  if (parameters === undefined) return [nodes, ...rest.map(valueIn)];
+  if (rest.length !== parameters.length)
+    throw new ImpossibleStep(`usage: faultline cluster ${verb} NODES ${parameters.join(' ')}`);
+  const [key = '', ...values] = rest;
+  return [nodes, { json: key }, ...values.map(valueIn)];
+}
+
+/** Undefined if the word is something else, such as `minority` or JSON. */
+function nodesIn(word: string, { nodes }: Grammar): NodesArgument | undefined {
+  const known = [...nodes, ...roleWords];
+  const isList = word.includes(',') && parseJson(word) === undefined;
+  if (!isList && !known.includes(word)) return undefined;
+  const names = word.split(',').filter((name) => name !== '');
+  return { names: parseNodes(names, known), isList: isList || word === 'followers' };
+}
+
+function valueIn(word: string): Argument {
+  const json = parseJson(word);
+  return { json: json === undefined ? word : json };
+}
+
+/** A fault that cannot read its target chooses one at random, or fails, which would cost the session its verdict. */
+function faultArguments(
+  { fault, isHeal }: FaultCallName,
+  [first, second, third]: readonly string[],
+  grammar: Grammar,
+): Argument[] {
+  const kind = faultTraits(fault).targets;
+  const hasTargetWords = !isHeal && kind !== 'none' && kind !== 'versions';
+  if (first === undefined && (hasTargetWords || (fault === 'membership' && !isHeal))) throw missingNodes();
+  if (first === undefined) return [];
+  const words = hasTargetWords ? Object.keys(targetWordsOf(kind)) : [];
+  // A partition has a shape instead of nodes.
+  const nodes = kind === 'partitions' ? undefined : nodesIn(first, grammar);
+  const allowed = [
+    ...new Set([...(kind === 'partitions' ? [] : [...grammar.nodes, ...roleWords]), ...words]),
+  ];
+  if (nodes === undefined && !words.includes(first))
+    throw new ImpossibleStep(`unknown target '${first}'; allowed: ${allowed.join(', ') || 'none'}`);
+  const target = nodes ?? { json: first };
+  if (second === undefined) return [target];
+  const options = parseJson(second);
+  if (!hasTargetWords || !isJsonObject(options)) throw unexpected(second);
+  if (third !== undefined) throw unexpected(third);
+  return [target, { json: options }];
+}
+
+function unexpected(word = ''): ImpossibleStep {
+  return new ImpossibleStep(`unexpected argument '${word}'; separate nodes by commas, as in n2,n3`);
+}
+
+function missingNodes(): ImpossibleStep {
+  return new ImpossibleStep('the node is missing');
+}
