@@ -99,7 +99,7 @@ async function runSession(
       environment = up;
     },
   };
-  return executeTest(planned.plan, options, async ({ run, directory }) => {
+  return await executeTest(planned.plan, options, async ({ run, directory }) => {
     display.end();
     if (run.verdict.conclusion === 'violation') noteViolation();
     await saveReports({ run, directory });
