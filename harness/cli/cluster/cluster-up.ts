@@ -78,16 +78,16 @@ async function runSession(
     (text) => display.say(text),
     () => environment?.abandon(),
   );
-  // Ctrl-C ends a session as `down` does. Before the session, it interrupts the start.
-  const start = new AbortController();
+  // Ctrl-C ends a session as `down` does. Before and after the session, it interrupts the run.
+  const early = new AbortController();
   interruption.signal.addEventListener('abort', () => {
-    if (script.steps === undefined) start.abort(interruption.signal.reason);
-    else script.end();
+    if (script.isServing) script.end();
+    else early.abort(interruption.signal.reason);
   });
   const hasUserCode = isSystemFile(planned.config.system);
   const options: ExecuteOptions = {
     hasUserCode,
-    signal: start.signal,
+    signal: early.signal,
     observer: {
       ...display,
       stage(name) {

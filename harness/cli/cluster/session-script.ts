@@ -44,6 +44,10 @@ export class SessionScript {
     return this.#session?.steps;
   }
 
+  get isServing(): boolean {
+    return this.#session !== undefined && !this.#ending.signal.aborted;
+  }
+
   async run(stage: Stage): Promise<ScenarioEnd> {
     const { environment, system } = stage.context;
     const { nodes } = environment;

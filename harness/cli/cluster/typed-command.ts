@@ -78,7 +78,7 @@ function verbNamed(action: string, grammar: Grammar): string {
   throw new ImpossibleStep(
     fault === undefined
       ? `unknown action; ${allowedInstead(action, actions)}`
-      : `this cluster was started without the fault ${fault}; it needs: faultline cluster up --nemesis ${fault}`,
+      : `this cluster does not have the fault ${fault}; to prepare it, or learn why it cannot work, run: faultline cluster up --nemesis ${fault}`,
   );
 }
 
