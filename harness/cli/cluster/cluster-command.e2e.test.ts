@@ -29,7 +29,9 @@ async function startCluster(...flags: readonly string[]): Promise<Cluster> {
     introduction,
     async run(line) {
       const argv = ['cluster', ...line.split(' ').filter((word) => word !== '')];
-      const { stdout, stderr, exitCode } = await runIn(place.path, argv);
+      // `up` loads the whole harness, which is slow in the test's own process.
+      const running = argv[1] === 'up' ? place.start(...argv) : runIn(place.path, argv);
+      const { stdout, stderr, exitCode } = await running;
       return `${exitCode} ${stdout}${stderr}`;
     },
     async [Symbol.asyncDispose]() {

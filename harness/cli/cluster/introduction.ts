@@ -1,10 +1,10 @@
-// What `faultline cluster up` prints once it takes commands. Pure.
+// What `faultline cluster up` prints once it takes commands.
 
 import { shellWords } from '../../core/process/shell-words.ts';
 import { clusterSyntax } from '../arguments/cluster-arguments.ts';
 import { actionsOf, type Grammar } from './typed-command.ts';
 
-/** `url` is that of a node of the built-in register. */
+/** `url` is a node's HTTP address, if the store is the built-in register. */
 export function introduction(status: string, grammar: Grammar, dir: string, url?: string): string {
   const where = dir === clusterSyntax.flags.dir.default ? [] : ['--dir', dir];
   const [node = ''] = grammar.nodes;

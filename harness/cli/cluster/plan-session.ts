@@ -1,8 +1,9 @@
-// Plans the test behind `faultline cluster up`. Nobody knows its steps in advance, so it prepares the common faults that can work.
+// Plans the test behind `faultline cluster up`. Its steps are not known in advance, so it prepares the common faults that can work.
 
 import { systemNamed } from '../../../cluster/systems/registry.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { defined } from '../../core/defined.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { minNodesOf, usualFaults, whyUnsupported } from '../../nemesis/registry.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
@@ -66,10 +67,9 @@ export function withSession(plan: TestPlan, run: Script['run']): TestPlan {
 
 function requireOwnNodes(environment: string): void {
   if (environment === 'local' || environment === 'docker') return;
-  const reason =
-    environment === 'sim'
-      ? 'simulated time does not wait for your next command'
-      : 'cluster up starts its own nodes (for running ones, see faultline inject)';
+  const reason = traitsOf(environment).hasVirtualTime
+    ? 'simulated time does not wait for your next command'
+    : 'cluster up starts its own nodes (for running ones, see faultline inject)';
   throw new UsageError(`--env ${environment}: ${reason}; use --env local or --env docker`);
 }
 

@@ -1,5 +1,5 @@
 // Writes the steps of a session as a scenario. Another run elects other leaders, so once the session has asked for the leader, the
-// scenario names nodes by their roles. Pure.
+// scenario names nodes by their roles.
 
 import type { ScenarioOptions } from '../../api/scenario.ts';
 import { type Argument, isNodes, type TypedCommand } from './typed-command.ts';

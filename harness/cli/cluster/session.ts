@@ -24,7 +24,7 @@ const waitTimeoutMs = 20_000;
 
 interface OpenCommand extends Caller {
   readonly deadlineMs: number;
-  /** Aborted when nobody wants its result any more. */
+  /** Aborted when the command has exited, or the session ends. */
   readonly signal: AbortSignal;
   lastAttempt: string;
 }

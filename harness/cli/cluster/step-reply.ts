@@ -1,4 +1,4 @@
-// What a command prints for the result of its verb. Pure.
+// What a command prints for the result of its verb.
 
 import type { CallOutcome } from '../../api/scenario.ts';
 import { exitCodes } from '../../core/exit-codes.ts';

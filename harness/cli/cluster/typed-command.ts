@@ -1,4 +1,4 @@
-// Reads the words of a command as a verb and its arguments: nodes first, then JSON or text. Pure.
+// Reads the words of a command as a verb and its arguments: nodes first, then JSON or text.
 
 import { isJsonObject, type Json, parseJson } from '../../../checkers/json.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
@@ -26,7 +26,7 @@ export interface Grammar {
   readonly verbs: readonly string[];
   readonly faults: readonly string[];
   readonly calls: readonly string[];
-  /** The calls are those of a register, which all take a key. */
+  /** The workload has register calls, which all take a key. */
   readonly isRegister: boolean;
 }
 
