@@ -53,7 +53,8 @@ function origin(run: TestRun): Html {
   const name = (text: string): Html => prose(shortened(text, 80));
   if (isImported(run))
     return html`Faultline · history ${prose(shortened(plan.name, 200))} · model ${prose(plan.model)}`;
-  return html`Faultline · workload ${name(plan.workload)} · system ${name(plan.system.name)} · environment ${name(plan.environment)}${datesText(run)}`;
+  const scenario = plan.scenario === undefined ? '' : html` · scenario ${name(plan.scenario.name)}`;
+  return html`Faultline${scenario} · workload ${name(plan.workload)} · system ${name(plan.system.name)} · environment ${name(plan.environment)}${datesText(run)}`;
 }
 
 /** Node logs of a simulated run have the simulated date, so both are shown. */
