@@ -16,4 +16,4 @@ export type ScenarioEnd = {
 );
 
 /** The member of an invocation's `ext` that has the place of its step. */
-export const stepField = 'step';
+export const stepField = 'faultline/step';
