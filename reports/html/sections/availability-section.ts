@@ -2,6 +2,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { durationText, momentText } from '../../../checkers/time-text.ts';
+import type { ShadedSpan } from '../../model/faults/fault-history.ts';
 import {
   answerTimes,
   aroundNanos,
@@ -23,8 +24,8 @@ export function availability({ run, facts, spans }: RunView): Html | undefined {
   const impacts = faultImpacts(answerTimes(run.history, facts), spans, facts.end);
   if (impacts.length === 0) return undefined;
   const shown = impactTable(impacts);
-  return html`<h3>Availability</h3>${impacts.length > maxExpandedImpacts ? folded(`Show ${plural(impacts.length, 'fault')}`, shown) : shown}
-<p class="quiet">Throughput counts responses: ok operations, and cas operations that found another value. Before and after a fault, it is measured over up to ${durationText(aroundNanos)} in which no other fault starts or ends.</p>`;
+  return html`<h3>Availability</h3>${impacts.length > maxExpandedImpacts ? folded(`Show ${plural(impacts.length, 'row')}`, shown) : shown}
+<p class="quiet">Throughput counts responses: ok operations, and cas operations that found another value. Faults that overlap share a row. Before and after it, throughput is measured over up to ${durationText(aroundNanos)} without any fault.</p>`;
 }
 
 function impactTable(impacts: readonly FaultImpact[]): Html {
@@ -43,25 +44,41 @@ function impactTable(impacts: readonly FaultImpact[]): Html {
         'Back to 90 %',
       ),
     ],
-    impacts.map(({ span, before, during, after, longestGap, firstAnswer, recovered }) => [
-      html`${swatch(span.colour)} ${prose([span.name, ...span.targets].join(' '))}`,
-      momentText(span.from, 1),
-      span.isHealed ? momentText(span.to, 1) : 'not seen',
-      rateText(before),
-      rateText(during),
-      rateText(after),
-      durationText(longestGap),
-      !span.isHealed ? '–' : firstAnswer === undefined ? 'not seen' : durationText(firstAnswer),
-      before === undefined || !span.isHealed
-        ? '–'
-        : recovered === undefined
-          ? 'not seen'
-          : recovered === 0
-            ? 'immediately'
-            : durationText(recovered),
+    impacts.map((impact) => [
+      faultsCell(impact.period.spans),
+      momentText(impact.period.from, 1),
+      impact.period.isHealed ? momentText(impact.period.to, 1) : 'never',
+      rateText(impact.before),
+      rateText(impact.during),
+      rateText(impact.after),
+      durationText(impact.longestGap),
+      firstAnswerText(impact),
+      recoveryText(impact),
     ]),
     { limit: 200, captioned: false },
   );
+}
+
+/** One fault with its targets, or how often each kind struck. */
+function faultsCell(spans: readonly ShadedSpan[]): Html {
+  const kinds = [...Map.groupBy(spans, ({ name }) => name).values()];
+  return html`${kinds.map((alike, place) => {
+    const [{ name, colour, targets }] = alike as [ShadedSpan];
+    const text =
+      alike.length === 1 ? [name, ...targets].join(' ') : `${name} (${plural(alike.length, 'time')})`;
+    return html`${place > 0 ? html`<br>` : ''}${swatch(colour)} ${prose(text)}`;
+  })}`;
+}
+
+function firstAnswerText({ period, firstAnswer }: FaultImpact): string {
+  if (!period.isHealed) return '–';
+  return firstAnswer === undefined ? 'none in the run' : durationText(firstAnswer);
+}
+
+function recoveryText({ period, before, recovered, nextFaultAt }: FaultImpact): string {
+  if (!period.isHealed || before === undefined || before === 0) return '–';
+  if (recovered === undefined) return nextFaultAt === undefined ? 'not in the run' : 'next fault came first';
+  return recovered === 0 ? 'immediately' : durationText(recovered);
 }
 
 function rateText(rate: number | undefined): string {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
+import { Stream } from '../../../harness/core/random.ts';
 import type { ShadedSpan } from '../faults/fault-history.ts';
 import { answerTimes, faultImpacts } from './availability.ts';
 import { runFacts } from './run-facts.ts';
@@ -66,6 +67,55 @@ describe('the impact of a fault', () => {
     expect(next?.before).toBeCloseTo(10, 0);
     expect(next?.during).toBe(0);
   });
+
+  it('gives the first answer after a heal, even if the next fault has begun', () => {
+    const [first] = faultImpacts(steady(30, 10, 15.25), [span(10, 15), span(15.1, 20, 'kill')], 30 * second);
+    expect((first?.firstAnswer ?? 0) / second).toBeCloseTo(0.3, 1);
+  });
+
+  it.each([1, 2, 3, 4, 5])(
+    'agrees with a count by tenths of a second, for overlapping faults (seed %i)',
+    (seed) => {
+      const random = Stream.of(seed).source();
+      const tenths = Array.from({ length: 600 }, (_, tenth) => tenth);
+      const faults = Array.from({ length: 12 }, () => 20 + random.integer(500)).map(
+        (from) => [from, from + 3 + random.integer(50)] as const,
+      );
+      const isFaulty = (tenth: number) => faults.some(([from, to]) => from <= tenth && tenth < to);
+      const answered = tenths.filter((tenth) => random.next() < (isFaulty(tenth) ? 0.2 : 0.9));
+      const rateOf = (window: readonly number[]) =>
+        window.length < 2
+          ? undefined
+          : (10 * window.filter((tenth) => answered.includes(tenth)).length) / window.length;
+      const calmFrom = (start: number, step: number) =>
+        tenths
+          .values()
+          .map((n) => start + n * step)
+          .take(50)
+          .toArray()
+          .filter((_, n, all) =>
+            all.slice(0, n + 1).every((tenth) => tenth >= 0 && tenth < 600 && !isFaulty(tenth)),
+          );
+      const spans = faults.map(([from, to]) => ({ ...span(0, 0), from: from * 1e8, to: to * 1e8 }));
+      const impacts = faultImpacts(
+        Float64Array.from(answered, (tenth) => tenth * 1e8 + 1),
+        spans,
+        60 * second,
+      );
+      expect(impacts.length).toBeLessThan(faults.length);
+      for (const { period, before, during, after } of impacts) {
+        const [from, to] = [period.from / 1e8, period.to / 1e8];
+        const counted = [
+          calmFrom(from - 1, -1),
+          tenths.slice(from, to).filter(isFaulty),
+          calmFrom(to, 1),
+        ].map(rateOf);
+        expect([before, during, after].map((rate) => rate?.toFixed(3))).toEqual(
+          counted.map((rate) => rate?.toFixed(3)),
+        );
+      }
+    },
+  );
 });
 
 describe('answers', () => {

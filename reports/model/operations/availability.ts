@@ -9,15 +9,22 @@ import { countedCalls } from '../../../harness/verdict/details.ts';
 import { type ShadedSpan, shadedSpans } from '../faults/fault-history.ts';
 import type { RunFacts } from './run-facts.ts';
 
+/** A time with faults. Those that overlap share one, so that none is blamed for another's effect. */
+export interface FaultPeriod extends Pick<ShadedSpan, 'from' | 'to' | 'isHealed'> {
+  readonly spans: readonly ShadedSpan[];
+}
+
 export interface FaultImpact {
-  readonly span: ShadedSpan;
+  readonly period: FaultPeriod;
+  /** When the next period begins; undefined for the last. */
+  readonly nextFaultAt: number | undefined;
   /** Answers per second in the window before the fault, during it, and in the window after its heal; undefined without a window. */
   readonly before: number | undefined;
   readonly during: number | undefined;
   readonly after: number | undefined;
-  /** Nanoseconds from the heal to the first answer; undefined if there was none before the next fault or the end of the run. */
+  /** Nanoseconds from the heal to the first answer, even if the next fault has begun by then; undefined if the run ended first. */
   readonly firstAnswer: number | undefined;
-  /** Nanoseconds from the heal until answers reach 90 % of the rate before the fault; undefined if they do not. */
+  /** Nanoseconds from the heal until answers reach 90 % of the rate before the fault; undefined if they do not before the next. */
   readonly recovered: number | undefined;
   /** The longest time without an answer that overlaps the fault, in nanoseconds. */
   readonly longestGap: number;
@@ -34,35 +41,40 @@ export function faultImpacts(
   spans: readonly ShadedSpan[],
   end: number,
 ): FaultImpact[] {
-  return spans.map((span) => {
-    const others = spans.filter((other) => other !== span);
-    // The windows exclude times with other faults.
-    const windowStart = Math.max(
-      0,
-      span.from - aroundNanos,
-      ...others.filter(({ to }) => to <= span.from).map(({ to }) => to),
-    );
-    const nextFaultAt = Math.min(
-      end,
-      ...others.filter(({ from }) => from >= span.to).map(({ from }) => from),
-    );
-    const before = rateIn(answers, windowStart, span.from);
-    const during = rateIn(answers, span.from, Math.min(end, span.to));
-    const longestGap = longestOverlappingGap(answers, span.from, Math.min(end, span.to), end);
-    const firstAnswer = answers[firstAt(answers, span.to)] ?? Infinity;
-    // A fault that was never healed has no values for the time after it.
-    const { isHealed } = span;
+  const periods = faultPeriods(spans);
+  return periods.map((period, place) => {
+    const { from, to, isHealed } = period;
+    const nextFaultAt = periods[place + 1]?.from;
+    const calmUntil = nextFaultAt ?? end;
+    const before = rateIn(answers, Math.max(from - aroundNanos, periods[place - 1]?.to ?? 0), from);
+    const answeredAt = answers[firstAt(answers, to)] ?? Infinity;
     return {
-      span,
+      period,
+      nextFaultAt,
       before,
-      during,
-      longestGap,
-      after: isHealed ? rateIn(answers, span.to, Math.min(nextFaultAt, span.to + aroundNanos)) : undefined,
-      firstAnswer: isHealed && firstAnswer <= nextFaultAt ? firstAnswer - span.to : undefined,
-      recovered:
-        isHealed && before !== undefined ? recoveryOf(answers, span.to, nextFaultAt, before) : undefined,
+      during: rateIn(answers, from, Math.min(end, to)),
+      longestGap: longestOverlappingGap(answers, from, Math.min(end, to), end),
+      // A fault that was never healed has no values for the time after it.
+      after: isHealed ? rateIn(answers, to, Math.min(calmUntil, to + aroundNanos)) : undefined,
+      firstAnswer: isHealed && answeredAt <= end ? answeredAt - to : undefined,
+      recovered: isHealed && before !== undefined ? recoveryOf(answers, to, calmUntil, before) : undefined,
     };
   });
+}
+
+function faultPeriods(spans: readonly ShadedSpan[]): readonly FaultPeriod[] {
+  const periods: { from: number; to: number; isHealed: boolean; spans: ShadedSpan[] }[] = [];
+  for (const span of spans.toSorted((a, b) => a.from - b.from)) {
+    const last = periods.at(-1);
+    if (last === undefined || span.from >= last.to) {
+      periods.push({ from: span.from, to: span.to, isHealed: span.isHealed, spans: [span] });
+      continue;
+    }
+    last.to = Math.max(last.to, span.to);
+    last.isHealed &&= span.isHealed;
+    last.spans.push(span);
+  }
+  return periods;
 }
 
 /** Undefined if the window is too short for a rate. */
@@ -125,7 +137,7 @@ export interface RunAvailability {
   /** The share of the test's own operations that got an answer, from 0 to 1; absent without operations. */
   readonly answered?: number;
   /**
-   * The longest time from a heal until answers reached 90 % of the rate before the fault, or until the next fault began if
+   * The longest time from a heal that left no fault active until answers reached 90 % of the rate before the fault, or until the next fault began if
    * they did not; absent if no fault was healed with a rate before it.
    */
   readonly longestRecoveryMs?: number;
@@ -135,11 +147,11 @@ export function runAvailability({ history, plan }: TestRun, facts: RunFacts): Ru
   const answers = answerTimes(history, facts);
   const spans = shadedSpans(history, plan.faults);
   const ownFaultsFrom = firstFailoverOf(history)?.to ?? 0;
-  const recoveries = faultImpacts(answers, spans, facts.end).flatMap(({ span, before, recovered }) => {
-    if (!span.isHealed || before === undefined) return [];
-    const next = Math.min(facts.end, ...spans.filter(({ from }) => from >= span.to).map(({ from }) => from));
-    const nanos = recovered ?? next - span.to;
-    return span.to <= ownFaultsFrom && nanos <= failoverGraceNanos ? [] : [nanos];
+  const recoveries = faultImpacts(answers, spans, facts.end).flatMap((impact) => {
+    const { period, nextFaultAt = facts.end, before, recovered } = impact;
+    if (!period.isHealed || before === undefined) return [];
+    const nanos = recovered ?? nextFaultAt - period.to;
+    return period.to <= ownFaultsFrom && nanos <= failoverGraceNanos ? [] : [nanos];
   });
   const calls = countedCalls(history, [...facts.invocations]);
   const completions = calls.map((index) => history.partner(index));
