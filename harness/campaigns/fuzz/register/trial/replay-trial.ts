@@ -4,7 +4,7 @@ import type { Checker } from '../../../../../checkers/checker.ts';
 import type { History } from '../../../../../checkers/history/history.ts';
 import { defined } from '../../../../core/defined.ts';
 import type { SavedTrial } from '../../corpus.ts';
-import { planTrial, type WatchedPlan } from './run-trial.ts';
+import { injectedBug, planTrial, type WatchedPlan } from './run-trial.ts';
 import { describeMissedFaults, faultsIn } from './saved-faults.ts';
 
 type Replayed = Pick<SavedTrial, 'trial' | 'scenario' | 'faults'>;
@@ -20,13 +20,12 @@ export function planReplay(saved: Replayed, out: string | undefined): WatchedPla
       return missed === undefined ? result : { validity: 'unknown', summary: missed };
     },
   };
-  const summary = { ...plan.summary, ...defined({ mutant: injectedBug(saved) }) };
-  return { world, plan: { ...plan, checker, summary } };
+  return { world, plan: { ...plan, checker } };
 }
 
 /** Why a replay without a finding does not pass; undefined if it does. */
 export function whyInconclusive(saved: Replayed, history: History): string | undefined {
-  const bug = injectedBug(saved);
+  const bug = injectedBug(saved.trial);
   return bug === undefined ? missedFaults(saved, history) : `the injected bug ${bug} is still there`;
 }
 
@@ -34,10 +33,6 @@ export function whyInconclusive(saved: Replayed, history: History): string | und
 export function isSameRun(digest: string, other: string): boolean {
   const withoutEvents = (text: string): string => text.split('-').toSpliced(1, 1).join('-');
   return withoutEvents(digest) === withoutEvents(other);
-}
-
-function injectedBug({ trial }: Replayed): string | undefined {
-  return trial.isControl === true ? undefined : trial.mutant;
 }
 
 function missedFaults({ faults }: Replayed, history: History): string | undefined {

@@ -172,6 +172,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
       ...planned.summary,
       command: `faultline fuzz --seed ${trial.seed}`,
       requiredOnlyAfter: ['cas'],
+      ...defined({ mutant: injectedBug(trial) }),
     },
     ...(faults && { script: scriptOfFaults(faults) }),
     findBrokenChecks: (history: History, error: unknown) =>
@@ -256,6 +257,11 @@ function systemOf(trial: Trial, { clock }: Profile): System {
   return repeating === undefined
     ? system
     : withRepeatingClients(system, repeating, Stream.of(seed).fork('repeating clients'));
+}
+
+/** The mutant that reports must name. A control has only its settings. */
+export function injectedBug({ mutant, isControl }: Trial): string | undefined {
+  return isControl === true ? undefined : mutant;
 }
 
 /** Records the keys that clients use, so that the last phase can read them all. */
