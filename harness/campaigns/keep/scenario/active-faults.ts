@@ -16,7 +16,8 @@ export function afterEvent(active: readonly FaultEvent[], event: FaultEvent): re
   return active.flatMap((each) => {
     if (each.fault !== event.fault) return each;
     const nodes = each.nodes.filter((node) => !event.nodes.includes(node));
-    return nodes.length === 0 ? [] : { ...each, nodes };
+    // A heal without nodes ends the whole fault.
+    return nodes.length === 0 || event.nodes.length === 0 ? [] : { ...each, nodes };
   });
 }
 

@@ -10,7 +10,7 @@ import {
   isStorm,
 } from '../../../../checkers/faults/fault-spans.ts';
 import type { Call } from '../../../../checkers/history/operation.ts';
-import type { Json } from '../../../../checkers/json.ts';
+import { isJsonObject, type Json } from '../../../../checkers/json.ts';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { appliedAmounts } from '../../../nemesis/clock/clock-amounts.ts';
@@ -70,11 +70,20 @@ function injectionsOf({ history }: TestRun, span: FaultSpan): readonly FaultEven
   const event = { kind: 'fault', atMs: struckAt / nanosPerMs, fault, f, nodes: [] } as const;
   const { grudge, program, force } = outcome.evidence;
   if (fault === 'partition' && grudge !== undefined) return [{ ...event, grudge }];
-  if (!hitsNodes(fault)) return [{ ...event, ...(typeof value === 'string' && { word: value }) }];
+  if (!hitsNodes(fault)) return [{ ...event, ...targetsOf(value) }];
   const amounts = appliedAmounts(outcome.evidence) as readonly { readonly targets: readonly string[] }[];
   if (amounts.length > 0)
     return amounts.map(({ targets, ...options }) => ({ ...event, nodes: targets, options }));
   return [{ ...event, nodes: affectedTargets(outcome) ?? [], options: defined({ program, force }) }];
+}
+
+/** A fault between groups of nodes hits all links of the first group instead, since a verb takes no groups. */
+function targetsOf(value: Json | undefined): Partial<Pick<FaultEvent, 'word' | 'nodes'>> {
+  const { targets = value } = isJsonObject(value) ? value : {};
+  if (typeof targets === 'string') return { word: targets };
+  if (!Array.isArray(targets)) return {};
+  const nodes: readonly Json[] = Array.isArray(targets[0]) ? targets[0] : targets;
+  return { nodes: nodes.filter((node) => typeof node === 'string') };
 }
 
 function healsOf({ history, plan }: TestRun, span: FaultSpan, endMs: number): readonly FaultEvent[] {

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
+import { History } from '../../../../checkers/history/history.ts';
 import { kill, onNode, type Step, scriptedRun, start } from '../../../../reports/testdata/scripted-run.ts';
+import { faultBands } from '../../../nemesis/registry.ts';
 import { scriptsOfRun } from './run-scripts.ts';
 import { canPrint, scenarioSource } from './scenario-source.ts';
+
+const checker = { checker: 'linearizable', model: 'cas-register' } as const;
 
 const isolate = (node: string): Step => {
   const others = ['n1', 'n2', 'n3'].filter((other) => other !== node);
@@ -17,7 +21,6 @@ async function scenariosOf(
 ) {
   const run = await scriptedRun(steps);
   const claims = leaders.map(([node, seconds], term) => ({ time: seconds * 1e9, wallMs: 0, node, term }));
-  const checker = { checker: 'linearizable', model: 'cas-register' } as const;
   const scripts = scriptsOfRun({
     ...run,
     plan: { ...run.plan, checker, nodesAvailableWithMajority },
@@ -100,6 +103,18 @@ it('repeats the calls on fresh keys, and the faults alone under the workload', a
     'await start(node1);',
     '}',
   ]);
+});
+
+it('aims a fault on links by role, and waits again once it is healed', async () => {
+  const steps = [{ f: 'start-delay' }, { f: 'stop-delay' }, 'n2 write x 2', 'n1 read x'];
+  const run = await scriptedRun(
+    steps.map((step) => (typeof step === 'string' ? step : { ...step, evidence: {} })),
+  );
+  const ops = [...run.history].map((op, index) => (index === 0 ? { ...op, value: ['n2'] } : op));
+  const plan = { ...run.plan, checker, faults: faultBands(['delay']) };
+  const watched = { leaders: [{ time: 0, wallMs: 0, node: 'n2', term: 1 }], logs: [] };
+  const [source] = scriptsOfRun({ ...run, history: History.of(ops), plan, watched }).map(scenarioSource);
+  expect(source).toMatch(/startDelay\(leader1\);.*stopDelay\(\);\s+await write\(nodes, key, 2\);/s);
 });
 
 it('prints a hostile value as data', async () => {
