@@ -14,6 +14,7 @@ export {
   namesWrongResult,
   nodesCheck,
   raftCheck,
+  scenarioCheck,
   shutdownCheck,
   signatureIn,
   unreadableCheck,

@@ -3,7 +3,7 @@
 import type { Reproduction } from '../gate/findings/tries.ts';
 
 export interface Tally extends Reproduction {
-  /** Runs that had no verdict: unknown, or a harness failure. */
+  /** Runs that could not have been valid, even without a violation. */
   readonly undecided: number;
   /** How many more runs can start. */
   readonly runsLeft: number;

@@ -11,6 +11,7 @@ import type { Attempt } from '../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { nextForm, type Tally } from './choose-form.ts';
 import type { FindingForm, Tries } from './finding-form.ts';
+import { isUndecided } from './is-undecided.ts';
 
 /** A form that the harness fails to run this often, and never runs, is given up. */
 const maxProblems = 3;
@@ -55,11 +56,12 @@ export class MeasuredForm implements Tally {
     return this.#problems.length === this.runs ? this.#problems[0] : undefined;
   }
 
-  count({ conclusion, sentence, ms }: Attempt, isFailure: boolean): void {
+  count(attempt: Attempt, isFailure: boolean): void {
+    const { conclusion, sentence, ms } = attempt;
     this.runs++;
     this.totalMs += ms;
     if (isFailure) this.failures++;
-    if (conclusion !== 'valid' && conclusion !== 'violation') this.undecided++;
+    if (isUndecided(attempt)) this.undecided++;
     if (conclusion === 'harness-failure') this.#problems.push(sentence);
   }
 }
