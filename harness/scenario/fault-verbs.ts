@@ -101,6 +101,8 @@ export class FaultVerbs {
   }
 
   async #make({ f, isHeal }: FaultCallName, value: Json | undefined, place?: string): Promise<FaultRecord> {
+    // A simulated crash would otherwise wait for a moment of its own, while the cluster moves on.
+    this.#stage.context.simulator.strikeNow?.();
     const completion = await this.#stage.make({ on: 'nemesis', call: { f, ...defined({ value }) }, place });
     const outcome = parseFaultRecord(completion.value) as FaultRecord;
     if (outcome.status !== 'applied' && !(isHeal && hadNothingToHeal(outcome)))
