@@ -122,7 +122,15 @@ const cleanSyntax = {
 };
 
 /** What `faultline list` can list. */
-const listNames = ['workloads', 'systems', 'faults', 'environments', 'models', 'mutants'] as const;
+const listNames = [
+  'workloads',
+  'scenarios',
+  'systems',
+  'faults',
+  'environments',
+  'models',
+  'mutants',
+] as const;
 export type ListName = (typeof listNames)[number];
 
 const listSyntax = {

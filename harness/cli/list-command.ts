@@ -7,7 +7,7 @@ import { excuseList } from './help/excuse-list.ts';
 import { nameLists } from './help/listed-names.ts';
 import { nameSection } from './help/name-section.ts';
 
-const first: readonly ListName[] = ['workloads', 'systems', 'faults', 'environments'];
+const first: readonly ListName[] = ['workloads', 'scenarios', 'systems', 'faults', 'environments'];
 
 export function listCommand(what?: ListName | 'excuses' | 'all'): Promise<number> {
   print(what === 'excuses' ? excuseList(outputWidth()) : namesText(what));

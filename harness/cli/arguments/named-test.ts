@@ -1,6 +1,7 @@
 // `faultline test NAME` and `faultline test`: a test of the project instead of a workload.
 
 import { dirname } from 'node:path';
+import { classicScenarios } from '../../../workloads/classic-scenarios.ts';
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { type GateConfig, type GateTest, matrixOf } from '../../campaigns/gate/gate-config.ts';
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
@@ -29,7 +30,7 @@ export async function resolveNamedTest(args: TestArguments, argv: readonly strin
   const { workload: name } = args;
   // An empty argument is a script's unset variable rather than a request for the default.
   if (name === '' && !argv.includes('')) return projectTest(args, argv);
-  const workloadNames = allWorkloads.map((workload) => workload.name);
+  const workloadNames = [...allWorkloads, ...classicScenarios].map((each) => each.name);
   const isWorkload = workloadNames.includes(name) || isSystemFile(name);
   const path = args.config ?? (isWorkload ? undefined : findConfig(process.cwd()));
   if (path === undefined) return withProjectStore(args);

@@ -3,6 +3,7 @@
 import { models } from '../../../checkers/objects/registry.ts';
 import { mutants } from '../../../cluster/built-in/mutants/catalogue.ts';
 import { systems } from '../../../cluster/systems/registry.ts';
+import { classicScenarios } from '../../../workloads/classic-scenarios.ts';
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { faultDescriptions, faultSets } from '../../nemesis/registry.ts';
 import { environments } from '../../plan/environments.ts';
@@ -15,6 +16,10 @@ export interface NameList {
 
 export const nameLists: Readonly<Record<ListName, NameList>> = {
   workloads: { title: 'Workloads (faultline test NAME)', entries: allWorkloads },
+  scenarios: {
+    title: 'Scenarios, for stores with a leader (faultline test NAME)',
+    entries: classicScenarios,
+  },
   systems: { title: 'Systems under test (--system NAME)', entries: systems },
   faults: { title: 'Faults (--nemesis NAME,NAME)', entries: [...faultDescriptions, ...faultSets] },
   environments: { title: 'Environments (--env NAME)', entries: environments },

@@ -128,7 +128,7 @@ export const testSyntax = {
   positionals: {
     workload: {
       ...text(
-        'a workload (see "faultline list workloads"), a workload file, or a test from the configuration file [default: the test of this project]',
+        'a workload or a scenario (see "faultline list"), a file with one, or a test from the configuration file [default: the test of this project]',
       ),
       default: '',
     },

@@ -1,6 +1,7 @@
-// Loads a scenario from a user's file, which stands in the place of a workload.
+// Loads a scenario from a user's file or a classic's, which stands in the place of a workload.
 
 import { basename, dirname, extname, isAbsolute, join } from 'node:path';
+import { classicScenarioPath } from '../../../workloads/classic-scenarios.ts';
 import type { Scenario, ScenarioOptions } from '../../api/scenario.ts';
 import { UsageError } from '../../core/errors.ts';
 import { refuseMisshapen, testConfigShape } from '../config/config-shape.ts';
@@ -19,8 +20,9 @@ const optionsShape = {
   cutClients,
 } as const satisfies Record<keyof ScenarioOptions, unknown>;
 
-/** Whether a test's workload is the path of a scenario. Throws UsageError if that file cannot be loaded. */
+/** Whether a test's workload is a scenario's path or a classic's name. Throws UsageError if that file cannot be loaded. */
 export async function isScenarioFile(workload: unknown): Promise<boolean> {
+  if (classicScenarioPath(workload) !== undefined) return true;
   return (
     typeof workload === 'string' &&
     isSystemFile(workload) &&
@@ -28,9 +30,9 @@ export async function isScenarioFile(workload: unknown): Promise<boolean> {
   );
 }
 
-/** If the config names a scenario's file: the same test with that scenario, its options and its workload. Throws UsageError. */
+/** If the config names a scenario: the same test with that scenario, its options and its workload. Throws UsageError. */
 export async function withScenarioFile(config: TestConfig): Promise<TestConfig> {
-  const { workload: path } = config;
+  const path = classicScenarioPath(config.workload) ?? config.workload;
   if (typeof path !== 'string' || !(await isScenarioFile(path))) return config;
   const { scenario, options = {} } = await exportsOf(path, 'workload');
   if (typeof scenario !== 'function')
