@@ -1,7 +1,7 @@
 // The package as a stranger gets it: packed, unpacked into an empty directory beside the packages that it declares, run and imported there.
 
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
@@ -67,6 +67,19 @@ describe('the packed package', () => {
     expect(stdout).toContain('stale-read');
     expect(stdout).toContain('register');
   });
+
+  it.runIf(process.platform === 'linux')(
+    'runs a classic scenario by its name on a simulated store',
+    async () => {
+      const project = join(directory, 'classic');
+      await cp(join(root, 'harness/bench/raft-rules/testdata'), project, { recursive: true });
+      const line =
+        'test deposed-leader --system ./store.mjs --env sim --nodes 3 --rate 20 --seed 1 --without rerun';
+      const options = { cwd: project, env: { RAFT_BUG: 'local-reads' }, reject: false };
+      const { stdout, stderr } = await execa('node', [bin, ...line.split(' ')], options);
+      expect(stdout, stderr).toMatch(/^INVALID: stale read on key x/);
+    },
+  );
 
   it('leaves out modules that are only needed in the bundles', () => {
     const shipped = (file: string) => existsSync(join(directory, 'node_modules/faultline/dist', file));

@@ -2,6 +2,8 @@
 export const options = { nodes: 3 };
 
 export async function scenario({ nodes, leader, cut, heal, kill, start, write, read, sleep }) {
+  if (nodes.length !== 3) throw new Error('this scenario needs 3 nodes');
+
   async function strandEntry(node, key) {
     await cut(node);
     await write(node, key, 1);

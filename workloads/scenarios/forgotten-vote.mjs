@@ -4,6 +4,8 @@ export const options = { nodes: 3, timeLimitMs: 300_000 };
 export async function scenario({
   nodes, leader, write, read, sleep, cut, heal, kill, start, pause, resume, startDelay, stopDelay,
 }) {
+  if (nodes.length !== 3) throw new Error('this scenario needs 3 nodes');
+
   // Election timers are random, so not every round has both candidates in one term.
   for (let round = 1; round <= 8; round++) {
     await write(nodes, 'x', round);
