@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { parseNodeOptions } from '../../cluster/built-in/server/options.ts';
+import { classicScenarios } from '../../workloads/classic-scenarios.ts';
 import { commandNames } from '../cli/commands.ts';
 import { parse } from '../cli/parse.ts';
 import { needsLinux } from '../core/needs-linux.fixture.ts';
@@ -63,6 +64,17 @@ it('each file in docs/examples is linked once, so that the tests of its section 
   const linked = pages.flatMap(linksOf).flatMap((link) => /^(?:\.\.\/)?(examples\/.+)/.exec(link)?.[1] ?? []);
   const files = readdirSync(join(root, 'docs/examples')).map((name) => `examples/${name}`);
   expect(linked.toSorted()).toEqual(files.toSorted());
+});
+
+it('the guide to scenarios shows each classic as it is shipped', () => {
+  const directory = join(root, 'workloads/scenarios');
+  const files = classicScenarios.map(({ name }) => `${name}.mjs`);
+  expect(readdirSync(directory).toSorted()).toEqual(files.toSorted());
+  const { blocks } = readPage('docs/scenarios.md');
+  for (const file of files)
+    expect(blocks.find((block) => block.file === file)?.text).toBe(
+      readFileSync(join(directory, file), 'utf8'),
+    );
 });
 
 it('`faultline list excuses` gives every excuse with its limits, in the order in which they apply', async () => {
@@ -187,7 +199,8 @@ function isPossible(fault: string, environment: string): boolean {
 /** From the output of `faultline list`: the names that a flag takes. */
 function namesByFlag(list: string): Map<string, readonly string[]> {
   const sections = list.split('\n\n').flatMap((section): [string, readonly string[]][] => {
-    const flag = /--[a-z]+/.exec(section.split('\n')[0] ?? '')?.[0] ?? 'WORKLOAD';
+    const [title = ''] = section.split('\n');
+    const flag = /--[a-z]+/.exec(title)?.[0] ?? title;
     return [[flag, [...section.matchAll(/^ {2}(\S+) /gm)].map(([, name = '']) => name)]];
   });
   return new Map(sections);
