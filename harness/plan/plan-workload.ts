@@ -2,12 +2,13 @@
 
 import { actions } from '../../checkers/actions/steps.ts';
 import { guarantees } from '../../checkers/guarantees.ts';
+import { workloadsAndClassics } from '../../workloads/classic-scenarios.ts';
 import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
 import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
-import { entryNamed } from '../core/unknown-name.ts';
+import { unknownName } from '../core/unknown-name.ts';
 import type { AdditionName } from '../facts/additions.ts';
 import type { Workload } from '../generator/workload.ts';
 import { isTurnedOff } from './additions/table.ts';
@@ -45,7 +46,8 @@ export function workloadOf(
     stream: size.stream.fork('workload'),
   };
   if (typeof workload === 'function') return workload(sizes);
-  const entry = entryNamed('workload', workload, allWorkloads);
+  const entry = allWorkloads.find(({ name }) => name === workload);
+  if (entry === undefined) throw unknownName('workload', workload, workloadsAndClassics);
   const calls = withoutCalls(entry, servedObjects(system)[entry.object], skipCalls);
   const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
   const { systemCalls } = environment;

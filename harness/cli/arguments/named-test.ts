@@ -1,8 +1,7 @@
 // `faultline test NAME` and `faultline test`: a test of the project instead of a workload.
 
 import { dirname } from 'node:path';
-import { classicScenarios } from '../../../workloads/classic-scenarios.ts';
-import { allWorkloads } from '../../../workloads/registry.ts';
+import { workloadsAndClassics } from '../../../workloads/classic-scenarios.ts';
 import { type GateConfig, type GateTest, matrixOf } from '../../campaigns/gate/gate-config.ts';
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
 import { flagsIn, type Matrix } from '../../campaigns/gate/matrix.ts';
@@ -30,15 +29,14 @@ export async function resolveNamedTest(args: TestArguments, argv: readonly strin
   const { workload: name } = args;
   // An empty argument is a script's unset variable rather than a request for the default.
   if (name === '' && !argv.includes('')) return projectTest(args, argv);
-  const workloadNames = [...allWorkloads, ...classicScenarios].map((each) => each.name);
-  const isWorkload = workloadNames.includes(name) || isSystemFile(name);
+  const isWorkload = workloadsAndClassics.includes(name) || isSystemFile(name);
   const path = args.config ?? (isWorkload ? undefined : findConfig(process.cwd()));
   if (path === undefined) return withProjectStore(args);
   const { tests } = await loadConfig(path);
   const test = Object.hasOwn(tests, name) ? tests[name] : undefined;
   if (test !== undefined) return configuredTest({ path, name, test }, { ...args, workload: '' }, argv);
   if (isWorkload) return projectTest(args, argv);
-  throw unknownName('workload', name, [...Object.keys(tests), ...workloadNames]);
+  throw unknownName('workload', name, [...Object.keys(tests), ...workloadsAndClassics]);
 }
 
 /** The only test of the config file, or else the project's adapter. Without a workload in `args`, it runs the first that fits. */
