@@ -37,9 +37,9 @@ export async function scenario({
     await heal(late, voter);
     await start(voter);
     await resume(late);
-    await write([late, voter], 'z', round);
+    await write([late, voter], `z${round}`, 1);
     await heal();
     await stranded;
-    await read(winner, 'z');
+    await read(winner, `z${round}`);
   }
 }
