@@ -6,7 +6,7 @@ import { adds } from '../../facts/additions.ts';
 import { startSearch } from '../../facts/large-values/size-search.ts';
 import { type OpGenerator, pipe, type Wrapper } from '../../generator/generator.ts';
 import { markedAs } from '../../generator/marks.ts';
-import { phases, synchronize } from '../../generator/order.ts';
+import { phases } from '../../generator/order.ts';
 import { any, during } from '../../generator/parallel.ts';
 import { none, repeat } from '../../generator/sources.ts';
 import { onNemesis } from '../../generator/threads.ts';
@@ -40,8 +40,7 @@ export function mainPhase(test: ScheduleOptions): OpGenerator {
   const lengthMs = Math.max(0, timeLimitMs + addedWarmUpMs - warmUpMs);
   if (executor === undefined) return onNemesis(injectFaults(test, lengthMs));
   if (executor.replaces === 'timed faults') return during(sleep(lengthMs), executor.generator);
-  // The workload's last calls would hold clients that a scenario needs.
-  return executor.replaces === 'main phase' ? synchronize(executor.generator) : executor.generator;
+  return executor.generator;
 }
 
 function injectFaults(test: ScheduleOptions, lengthMs: number): OpGenerator {

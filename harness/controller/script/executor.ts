@@ -128,7 +128,12 @@ export class Executor implements Stage, Disposable {
   }
 
   #next(context: Context): Next {
-    if (this.#progress === 'ahead') this.#start();
+    if (this.#progress === 'ahead') {
+      // The workload's last calls would hold clients that a scenario needs.
+      const isBusy = context.free.length < context.threads.length;
+      if (isBusy && this.replaces === 'main phase') return pending(this.generator, Infinity);
+      this.#start();
+    }
     if (this.#failure !== undefined) throw this.#failure.error;
     const op = this.#queue.next(context);
     if (op !== undefined) return { kind: 'op', op, rest: this.generator };
