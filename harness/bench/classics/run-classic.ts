@@ -2,7 +2,7 @@
 
 import { signaturesIn } from '../../campaigns/runner/main-violation.ts';
 import { defined } from '../../core/defined.ts';
-import { run } from '../../library.ts';
+import { runConfig } from '../../run-config.ts';
 import type { ClassicName, Subject } from './subjects.ts';
 
 export interface ClassicResult {
@@ -20,18 +20,23 @@ export async function runClassic(
   { seed, out }: { readonly seed: number; readonly out: string },
 ): Promise<ClassicResult> {
   process.env['RAFT_BUG'] = raftBug;
-  const { run: finished, folder } = await run({
-    workload: scenario,
-    system,
-    environment: 'sim',
-    seed,
-    out,
-    without: ['rerun'],
-    ...defined({ mutant }),
-  });
+  const { run: finished, folder } = await runConfig(
+    {
+      workload: scenario,
+      system,
+      environment: 'sim',
+      seed,
+      out,
+      without: ['rerun'],
+      ...defined({ mutant }),
+    },
+    {},
+  );
   return {
     conclusion: finished.verdict.conclusion,
-    isFinished: finished.scenario?.kind === 'finished',
+    isFinished: finished.verdict.checklist.some(
+      ({ name, status }) => name === 'scenario' && status === 'met',
+    ),
     signatures: signaturesIn(finished),
     folder,
   };
