@@ -133,6 +133,18 @@ it('adds up cuts, and heals one node at a time', async () => {
   expect(heardBy('n3')).toEqual(['n1', 'n1,n2', 'n2', 'n1,n2', 'n1', '']);
 });
 
+it('makes a call beside a workload that keeps every client busy', async () => {
+  const { conclusion, steps } = await run(
+    async ({ nodes, startWorkload, write }) => {
+      await startWorkload();
+      await write(nodes, 'k', 1);
+    },
+    { rate: 1_000, concurrency: 6, timeLimitMs: 2_000 },
+  );
+  expect(steps.map(({ f }) => f)).toContain('write');
+  expect(conclusion).toBe('valid');
+});
+
 it('waits for a new leader, and runs the workload only on request', async () => {
   const leaders: string[] = [];
   const { conclusion, main } = await run(
