@@ -175,6 +175,8 @@ it.each<[string, Scenario]>([
 it.each([
   ["await kill('n1');\nawait kill('n1').catch(() => {});", /:3: kill could not happen: .*it is dead/],
   ["await kill('n9');", /:2: kill could not happen: .*'n9'/],
+  ['await kill();', /:2: kill could not happen: its target is missing/],
+  ["await start('n9');", /:2: start could not happen: unknown target 'n9'/],
   ["await kill(['n1', 'n9']);", /:2: kill could not happen: there is no node 'n9'/],
   ["await pause('n1');\nawait start('n1');", /:3: start could not happen: .*it is paused/],
   ["await read(leader(), 'k');", /:2: read could not happen: .*add `await`/],

@@ -3,12 +3,11 @@
 import { cutOffNodes, hears, lostPeers } from '../../checkers/faults/connectivity.ts';
 import { type Evidence, type FaultRecord, parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import { affectedTargets } from '../../checkers/faults/fault-spans.ts';
-import { isJsonObject, type Json } from '../../checkers/json.ts';
+import type { Json } from '../../checkers/json.ts';
 import { defined } from '../core/defined.ts';
 import type { NodeName } from '../core/environment.ts';
-import { isJson, shown } from '../generator/validate.ts';
-import { callValue } from '../nemesis/call-targets.ts';
 import { nodeNames } from '../nemesis/fault-context.ts';
+import { faultValue } from './fault-value.ts';
 import { ImpossibleStep, parseNodes } from './impossible-step.ts';
 import type { Stage } from './script.ts';
 import type { FaultCallName } from './verb-names.ts';
@@ -48,7 +47,7 @@ export class FaultVerbs {
     options: unknown,
     place?: string,
   ): Promise<readonly NodeName[]> {
-    const value = this.#valueOf(name, target, options);
+    const value = faultValue(name, { target, options }, this.#nodes);
     const outcome = await this.#inTurn(() => this.#make(name, value, place));
     return name.f === startPartition.f ? this.cutOff() : (affectedTargets(outcome) ?? []);
   }
@@ -107,23 +106,6 @@ export class FaultVerbs {
       throw new ImpossibleStep(outcome.reason ?? `it was ${outcome.status}`);
     if (f === startPartition.f || f === stopPartition.f) this.#partition = outcome.evidence;
     return outcome;
-  }
-
-  #valueOf({ fault, f, isHeal }: FaultCallName, target: unknown, options: unknown): Json | undefined {
-    const isNamed = target instanceof Promise || (Array.isArray(target) && fault !== 'partition');
-    if (isNamed) parseNodes(target, this.#nodes);
-    if (target !== undefined && !isJson(target)) throw new ImpossibleStep(`${shown(target)} is not a target`);
-    if (options !== undefined && !(isJson(options) && isJsonObject(options as Json)))
-      throw new ImpossibleStep(
-        `its options must be an object, but are ${shown(options)}; pass several nodes as a list`,
-      );
-    const targets = isHeal && typeof target === 'string' && this.#nodes.includes(target) ? [target] : target;
-    const value = options === undefined ? targets : { targets: targets ?? 'all', ...(options as object) };
-    return callValue(
-      { flag: 'its target', faults: [fault], nodes: this.#nodes },
-      f,
-      value as Json | undefined,
-    );
   }
 }
 

@@ -34,13 +34,7 @@ test("prefers a workload's call to the fault with that short name", () => {
 });
 
 test.each([
-  ['kill', 'the node is missing'],
   ['remove', 'the node is missing'],
-  ['remove n9', "unknown target 'n9'"],
-  ['remove minority', "unknown target 'minority'"],
-  ['start minority', "unknown target 'minority'"],
-  ['start-partition n1,n2', "unknown target 'n1,n2'"],
-  ['kill n1 n2', "unexpected argument 'n2'"],
   ['kill n1,n9', "there is no node 'n9'"],
   ['write n1 x', 'usage: faultline cluster write NODES KEY VALUE'],
   ['power-off n1', 'faultline cluster up --nemesis power'],

@@ -1,11 +1,9 @@
 // Reads the words of a command as a verb and its arguments: nodes first, then JSON or text.
 
-import { isJsonObject, type Json, parseJson } from '../../../checkers/json.ts';
+import { type Json, parseJson } from '../../../checkers/json.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
-import { targetWordsOf } from '../../nemesis/fault-targets.ts';
-import { faultTraits } from '../../nemesis/registry.ts';
 import { ImpossibleStep, parseNodes } from '../../scenario/impossible-step.ts';
-import { type FaultCallName, faultsByVerb, faultVerbsOf, verbOf } from '../../scenario/verb-names.ts';
+import { faultsByVerb, verbOf } from '../../scenario/verb-names.ts';
 
 /** `names` may include `leader` and `followers`. A call to a list is repeated until a node answers. */
 export interface NodesArgument {
@@ -51,12 +49,13 @@ export function parseCommand([action = '', ...words]: readonly string[], grammar
   const verb = verbNamed(action, grammar);
   if (grammar.calls.map(verbOf).includes(verb))
     return { verb, kind: 'call', args: callArguments(verb, words, grammar) };
-  const fault = faultVerbsOf(grammar.faults).get(verb);
-  if (fault !== undefined) return { verb, kind: 'fault', args: faultArguments(fault, words, grammar) };
-  const args = words.map((word) => nodesIn(word, grammar) ?? valueIn(word));
-  if (verb === 'cut' && args.length === 0) throw missingNodes();
-  if (args.length > 2) throw unexpected(words[2]);
-  return { verb, kind: verb === 'cut' || verb === 'heal' ? 'fault' : 'other', args };
+  if (words.length === 0 && ['cut', 'shrink'].includes(verb)) throw missingNodes();
+  if (words.length > 2) throw unexpected(words[2]);
+  // A partition has a shape instead of nodes, and `leader` is one.
+  const args = words.map(
+    (word) => (verb === 'startPartition' ? undefined : nodesIn(word, grammar)) ?? valueIn(word),
+  );
+  return { verb, kind: faultsByVerb(grammar.faults).has(verb) ? 'fault' : 'other', args };
 }
 
 /** What can be typed. `until` takes a function. */
@@ -105,32 +104,6 @@ function nodesIn(word: string, { nodes }: Grammar): NodesArgument | undefined {
 function valueIn(word: string): Argument {
   const json = parseJson(word);
   return { json: json === undefined ? word : json };
-}
-
-/** A fault that cannot read its target chooses one at random, or fails, which would cost the session its verdict. */
-function faultArguments(
-  { fault, isHeal }: FaultCallName,
-  [first, second, third]: readonly string[],
-  grammar: Grammar,
-): Argument[] {
-  const kind = faultTraits(fault).targets;
-  const hasTargetWords = !isHeal && kind !== 'none' && kind !== 'versions';
-  if (first === undefined && (hasTargetWords || (fault === 'membership' && !isHeal))) throw missingNodes();
-  if (first === undefined) return [];
-  const words = hasTargetWords ? Object.keys(targetWordsOf(kind)) : [];
-  // A partition has a shape instead of nodes.
-  const nodes = kind === 'partitions' ? undefined : nodesIn(first, grammar);
-  const allowed = [
-    ...new Set([...(kind === 'partitions' ? [] : [...grammar.nodes, ...roleWords]), ...words]),
-  ];
-  if (nodes === undefined && !words.includes(first))
-    throw new ImpossibleStep(`unknown target '${first}'; allowed: ${allowed.join(', ') || 'none'}`);
-  const target = nodes ?? { json: first };
-  if (second === undefined) return [target];
-  const options = parseJson(second);
-  if (!hasTargetWords || !isJsonObject(options)) throw unexpected(second);
-  if (third !== undefined) throw unexpected(third);
-  return [target, { json: options }];
 }
 
 function unexpected(word = ''): ImpossibleStep {

@@ -154,7 +154,11 @@ function frequentError({ errors: [error], byFunction }: RunFacts): string[] {
 
 function faultsText({ history, plan }: TestRun): string {
   const totals = faultTotals(faultActions(history, plan.faults), plan.faults);
-  const each = totals.map(({ name, applied, skipped, failed, notHealed }) => {
+  // A scenario need not use each fault that was prepared for it.
+  const tried = totals.filter(
+    ({ applied, skipped, failed }) => plan.scenario === undefined || applied + skipped + failed > 0,
+  );
+  const each = tried.map(({ name, applied, skipped, failed, notHealed }) => {
     const rest = Object.entries({ skipped, failed, 'not healed': notHealed })
       .filter(([, count]) => count > 0)
       .map(([what, count]) => `${count} ${what}`);

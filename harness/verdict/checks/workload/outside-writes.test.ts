@@ -28,11 +28,11 @@ function uncheckedKeys(isByHand: boolean): readonly unknown[] {
   const checkable = withoutOutsideWrites(run as unknown as CheckedRun);
   const keys = new Set([...checkable.history].filter(({ type }) => type === 'info').map(({ key }) => key));
   expect(checkable.gaps).toHaveLength(keys.size);
-  return [...keys];
+  return [...keys].map((key, place) => `${key} ${checkable.gaps[place]?.status}`);
 }
 
-test('a session by hand leaves out only the keys that another client has written', () => {
-  expect(uncheckedKeys(true)).toEqual(['foreign', 'relayed']);
+test('a session by hand leaves out only the keys that another client may have written, and is unknown unless it saw that client', () => {
+  expect(uncheckedKeys(true)).toEqual(['foreign not-shown', 'relayed unchecked']);
 });
 
 test('any other run checks all keys', () => {
