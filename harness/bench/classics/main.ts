@@ -42,16 +42,20 @@ const rows: readonly Row[] = [
       }),
     ),
   ),
-  // An undetected mutant makes a run unknown, so it cannot be valid.
-  ...buggySubjects.map(
-    (subject): Row => ({
-      goal: 'misses',
-      scenario: subject.control,
-      subject,
-      meetsGoal: ({ isFinished, signatures }) => isFinished && signatures.length === 0,
-    }),
+  ...buggySubjects.flatMap((subject) =>
+    subject.control === undefined ? [] : controlRow(subject.control, subject),
   ),
 ];
+
+/** An undetected mutant makes a run unknown, so the goal cannot be a valid run. */
+function controlRow(scenario: ClassicName, subject: Subject): Row {
+  return {
+    goal: 'misses',
+    scenario,
+    subject,
+    meetsGoal: ({ isFinished, signatures }) => isFinished && signatures.length === 0,
+  };
+}
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 const labelOf = ({ scenario, goal, subject }: Row): string => `${scenario} ${goal} ${subject.name}`;

@@ -18,8 +18,8 @@ export interface BuggySubject extends Subject {
   readonly scenario: ClassicName;
   /** The signatures of the violations that belong to its bug. */
   readonly symptoms: readonly string[];
-  /** Another scenario, with similar faults, that must not convict it. Otherwise the steps would not matter. */
-  readonly control: ClassicName;
+  /** Another scenario that must not convict it, or the steps would not matter. Absent if any change of leader can expose the bug. */
+  readonly control?: ClassicName;
 }
 
 const raftStore = scriptPath('../harness/bench/raft-rules/testdata/store.mjs');
@@ -38,7 +38,7 @@ const missingWrite = ['stale-read', 'lost-write', 'reads-backwards'];
 
 export const buggySubjects: readonly BuggySubject[] = [
   { scenario: 'deposed-leader', ...mutant('stale-read'), symptoms: ['stale-read'], control: 'power-loss' },
-  { scenario: 'deposed-leader', ...raftBug('local-reads'), symptoms: ['stale-read'], control: 'power-loss' },
+  { scenario: 'deposed-leader', ...raftBug('local-reads'), symptoms: ['stale-read'] },
   {
     scenario: 'skewed-lease',
     ...mutant('wall-clock-lease'),
