@@ -207,6 +207,11 @@ it.each([
   expect(reason).toMatch(message);
 });
 
+it('names the impossible step of a run with a mutant, too', async () => {
+  const { reason } = await run(async ({ kill }) => void (await kill('n9')), { mutant: 'stale-read' });
+  expect(reason).toMatch(/:\d+: kill could not happen/);
+});
+
 it('blames no store for an error in the scenario', async () => {
   const { conclusion, reason } = await run(async () => JSON.parse('{'));
   expect(conclusion).toBe('harness-failure');

@@ -13,6 +13,7 @@ import { oneRun } from '../../../checkers/item-evidence.ts';
 import { isOnChecklist } from '../../../checkers/items.ts';
 import type { HarnessProblem } from '../../api/run.ts';
 import { completionGoal, harnessGoal } from '../names/goals.ts';
+import { scenarioCheck } from '../names/signatures.ts';
 import { asOneCheck } from '../outcomes/outcome.ts';
 import type { Ending } from './ending.ts';
 
@@ -61,10 +62,15 @@ function endingItems(ending: Ending): Checklist {
       .slice(0, 1)
       .filter(({ isFailedStart }) => isFailedStart)
       .map((problem) => notShown(startGoal, problemText(problem), 'stall')),
-    ...(plan?.mutant === undefined || isInvalid
+    ...(plan?.mutant === undefined || isInvalid || hasScenarioStopped(result)
       ? []
       : [notShown(mutantGoal, 'the injected bug was not detected')]),
   ];
+}
+
+/** Its line says more than the mutant that it could not expose. */
+function hasScenarioStopped({ checklist = [] }: Ending['result']): boolean {
+  return checklist.some(({ name, status }) => name === scenarioCheck && status === 'not-shown');
 }
 
 function completionItem({ interrupted, endedEarly, cutOff, partial }: Ending): ChecklistItem {
