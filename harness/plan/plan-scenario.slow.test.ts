@@ -208,7 +208,7 @@ it.each([
 });
 
 it('names the impossible step of a run with a mutant, too', async () => {
-  const { reason } = await run(async ({ kill }) => void (await kill('n9')), { mutant: 'stale-read' });
+  const { reason } = await run(async ({ kill }) => void kill('n9'), { mutant: 'stale-read' });
   expect(reason).toMatch(/:\d+: kill could not happen/);
 });
 

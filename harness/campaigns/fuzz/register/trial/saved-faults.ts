@@ -5,6 +5,7 @@ import { parseFaultRecord } from '../../../../../checkers/faults/fault-record.ts
 import type { History } from '../../../../../checkers/history/history.ts';
 import type { Json } from '../../../../../checkers/json.ts';
 import { plural } from '../../../../../checkers/plural.ts';
+import { defined } from '../../../../core/defined.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
 import { faultDescriptions } from '../../../../nemesis/registry.ts';
 import { timedFaults } from '../../../../scenario/listed-steps.ts';
@@ -42,7 +43,7 @@ export function faultsIn(history: History): SavedFaults {
 }
 
 export function scriptOfFaults(faults: SavedFaults): Script {
-  return timedFaults(faults.map(({ applied: _, ...call }) => call));
+  return timedFaults(faults.map(({ atMs, f, value }) => ({ atMs, f, ...defined({ value }) })));
 }
 
 /** Undefined if each kind of injection took effect as often as in the saved run. */
