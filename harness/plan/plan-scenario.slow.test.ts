@@ -133,6 +133,18 @@ it('adds up cuts, and heals one node at a time', async () => {
   expect(heardBy('n3')).toEqual(['n1', 'n1,n2', 'n2', 'n1,n2', 'n1', '']);
 });
 
+it('makes a call beside a workload that keeps every client busy', async () => {
+  const { conclusion, steps } = await run(
+    async ({ nodes, startWorkload, write }) => {
+      await startWorkload();
+      await write(nodes, 'k', 1);
+    },
+    { rate: 1_000, concurrency: 6, timeLimitMs: 2_000 },
+  );
+  expect(steps.map(({ f }) => f)).toContain('write');
+  expect(conclusion).toBe('valid');
+});
+
 it('waits for a new leader, and runs the workload only on request', async () => {
   const leaders: string[] = [];
   const { conclusion, main } = await run(
@@ -175,6 +187,8 @@ it.each<[string, Scenario]>([
 it.each([
   ["await kill('n1');\nawait kill('n1').catch(() => {});", /:3: kill could not happen: .*it is dead/],
   ["await kill('n9');", /:2: kill could not happen: .*'n9'/],
+  ['await kill();', /:2: kill could not happen: its target is missing/],
+  ["await start('n9');", /:2: start could not happen: unknown target 'n9'/],
   ["await kill(['n1', 'n9']);", /:2: kill could not happen: there is no node 'n9'/],
   ["await pause('n1');\nawait start('n1');", /:3: start could not happen: .*it is paused/],
   ["await read(leader(), 'k');", /:2: read could not happen: .*add `await`/],
@@ -191,6 +205,11 @@ it.each([
   const { conclusion, reason } = await run(undefined, { workload, timeLimitMs: 8_000 });
   expect(conclusion).toBe('unknown');
   expect(reason).toMatch(message);
+});
+
+it('names the impossible step of a run with a mutant, too', async () => {
+  const { reason } = await run(async ({ kill }) => void kill('n9'), { mutant: 'stale-read' });
+  expect(reason).toMatch(/:\d+: kill could not happen/);
 });
 
 it('blames no store for an error in the scenario', async () => {
