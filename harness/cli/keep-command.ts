@@ -1,7 +1,7 @@
 // `faultline keep`: saves a violation as a small file in the user's repository, which the gate reruns as a
 // regression test.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
 import { durationText } from '../../checkers/time-text.ts';
@@ -107,7 +107,7 @@ async function candidatesOf(
       forms:
         kept.run.plan.scenario === undefined
           ? [...derivedForms(kept), scheduleForm(finding)]
-          : [copiedForm(kept, readFileSync(config.workload, 'utf8'))],
+          : [copiedForm(kept)],
       canShrink: kept.run.plan.scenario === undefined && !isMinimized(run),
       // The run's own seed is known to fail, so counting it would overstate the rate.
       tries: { seed: finding.seed + 1, tries: tries ?? maxMeasuredRuns },

@@ -1,6 +1,8 @@
 // The forms of a finding that are scenarios: those made from a run's steps, or the scenario that the run had.
 
+import { readFileSync } from 'node:fs';
 import { dirname, extname, relative, resolve } from 'node:path';
+import { classicScenarioPath } from '../../../../workloads/classic-scenarios.ts';
 import { defined } from '../../../core/defined.ts';
 import { type SavedConfig, without } from '../../../plan/config/saved-config.ts';
 import { configOfFinding, memberLines } from '../../../plan/faults/saved-finding.ts';
@@ -40,9 +42,10 @@ export function derivedForms(kept: FindingToKeep): readonly FindingForm[] {
   }));
 }
 
-/** `source` is the text of the scenario's file, whose path is the test's `workload`. */
-export function copiedForm(kept: FindingToKeep, source: string): FindingForm {
-  const original = kept.config.workload;
+/** For a run that was a scenario, either a user's file or a classic. */
+export function copiedForm(kept: FindingToKeep): FindingForm {
+  const original = classicScenarioPath(kept.config.workload) ?? kept.config.workload;
+  const source = readFileSync(original, 'utf8');
   return {
     name: 'scenario',
     extension: extname(original) === '.js' ? '.mjs' : extname(original),
