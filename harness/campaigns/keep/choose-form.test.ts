@@ -6,12 +6,20 @@ const tally = (failures: number, runs: number, more: Partial<Tally> = {}): Tally
   runs,
   undecided: 0,
   runsLeft: 100 - runs,
+  hasStarted: runs > 0,
   isDerived: true,
   ...more,
 });
 
 it.each([
   ['the first form at the start', [tally(0, 0), tally(0, 0)], 0],
+  ['the schedule once before any scenario', [tally(0, 0), tally(0, 0, { isDerived: false })], 1],
+  ['a scenario after that', [tally(0, 0), tally(1, 1, { isDerived: false })], 0],
+  [
+    'the schedule after a stuck scenario',
+    [tally(1, 1, { undecided: 1 }), tally(0, 0), tally(1, 1, { isDerived: false })],
+    2,
+  ],
   ['a form for as long as it always fails', [tally(9, 9), tally(0, 0)], 0],
   ['an untried form after a miss', [tally(8, 9), tally(0, 0)], 1],
   ['a form again if the others miss more often', [tally(0, 1), tally(2, 8)], 0],

@@ -7,6 +7,7 @@ export interface Tally extends Reproduction {
   readonly undecided: number;
   /** How many more runs can start. */
   readonly runsLeft: number;
+  readonly hasStarted: boolean;
   readonly isDerived: boolean;
 }
 
@@ -20,7 +21,10 @@ export function nextForm<Form extends Tally>(forms: readonly Form[]): Form | und
   const hopeOf = ({ failures, runs }: Tally): number =>
     (failures + creditedFailures) / (runs + creditedFailures);
   const open = forms.filter((form) => mayPassOnceFixed(form) && (form.runsLeft > 0 || form.failures > 0));
-  const [next] = open.toSorted((a, b) => hopeOf(b) - hopeOf(a));
+  // A scenario that waits in vain may use up the budget, so the recorded form has the first run, and wins ties after such a wait.
+  const recorded = open.filter(({ isDerived }) => !isDerived);
+  const goesFirst = recorded.some(({ hasStarted }) => !hasStarted) || !forms.every(mayPassOnceFixed);
+  const [next] = (goesFirst ? [...recorded, ...open] : open).toSorted((a, b) => hopeOf(b) - hopeOf(a));
   if (next === undefined || next.runsLeft === 0) return undefined;
   return next.runs >= enough.runs && next.failures >= enough.failures ? undefined : next;
 }

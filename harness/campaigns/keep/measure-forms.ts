@@ -34,6 +34,7 @@ export class MeasuredForm implements Tally {
   runs = 0;
   undecided = 0;
   totalMs = 0;
+  hasStarted = false;
   readonly form: FindingForm;
   readonly waiting: TestCase[];
   readonly #problems: string[] = [];
@@ -78,6 +79,7 @@ export async function measureForms(
       const next = nextForm(measured);
       const test = next?.waiting.shift();
       if (next === undefined || test === undefined) return;
+      next.hasStarted = true;
       yield [next, test];
     }
   }
