@@ -4,6 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { reloadUserFiles } from '../../plan/user-files/user-file.ts';
 import { type CommandDirectory, commandDirectory, runIn } from './tool-in-process.fixture.ts';
 
 let place: CommandDirectory;
@@ -52,6 +53,8 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   const text = await readFile(file, 'utf8');
   expect(text).toContain('await cut(leader1);');
   await writeFile(file, text.replace(' --mutant stale-read', ''));
+  // The commands share this process, which has imported the finding.
+  reloadUserFiles();
   const passing = await place.start(...gate);
   expect(passing.stdout.replaceAll(/\s+/g, ' ')).toMatch(
     /✓ old-leader \(saved\).* last invalid on \d+ \w+, now valid in 4 of 4 runs; it failed \d of 4 runs when it was saved, so the unfixed bug would pass 4 runs at most [\d.]+% of the time/,
