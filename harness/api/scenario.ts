@@ -53,6 +53,8 @@ export type CallVerbName =
   | ('read' | 'write' | 'cas' | 'add' | 'acquire' | 'release' | 'generate' | 'transfer' | 'txn' | 'echo')
   | ('get' | 'put' | 'create' | 'update' | 'delete' | 'batch' | 'list');
 
+type Truthy<Value> = Exclude<Value, false | null | undefined>;
+
 export interface BuiltInVerbs
   extends Readonly<Record<FaultVerbName, FaultVerb>>,
     Readonly<Record<CallVerbName, CallVerb>> {
@@ -68,8 +70,14 @@ export interface BuiltInVerbs
   readonly leader: (among?: Nodes) => Promise<string>;
   /** What the adapter's `status` returns; undefined if the node does not respond. */
   readonly status: (node: string) => Promise<NodeStatus | undefined>;
-  /** Calls the function until its result is truthy, and resolves to that. */
-  readonly until: <Result>(condition: () => Result | Promise<Result>) => Promise<NonNullable<Result>>;
+  /** Calls the function until its result is truthy, and resolves to that, or to undefined after the timeout. */
+  readonly until: {
+    <Result>(condition: () => Result | Promise<Result>): Promise<Truthy<Result>>;
+    <Result>(
+      condition: () => Result | Promise<Result>,
+      timeoutMs: number,
+    ): Promise<Truthy<Result> | undefined>;
+  };
   /** Waits in the run's time, which may be simulated. */
   readonly sleep: (ms: number) => Promise<void>;
   /** Lets the workload's clients run beside the scenario. */

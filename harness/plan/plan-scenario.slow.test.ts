@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { verdictText } from '../../reports/model/verdict/verdict-text.ts';
 import type { CallOutcome, Scenario } from '../api/scenario.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { runTest } from '../controller/run-test.ts';
@@ -33,6 +34,7 @@ async function run(scenario: Scenario | undefined, config: Partial<TestConfig> =
   const main = ops.slice(phaseAt('main'), phaseAt('recovery')).filter(({ f }) => f !== 'phase');
   return {
     ...verdict,
+    text: verdictText(finished),
     ops,
     main,
     steps: ops.filter(({ ext }) => ext?.['faultline/step'] !== undefined),
@@ -187,6 +189,11 @@ it.each<[string, Scenario]>([
 it.each([
   ["await kill('n1');\nawait kill('n1').catch(() => {});", /:3: kill could not happen: .*it is dead/],
   ["await kill('n9');", /:2: kill could not happen: .*'n9'/],
+  ["await pause('n1');\nawait kill(nodes);", /:3: kill could not happen: .*not n1: it is paused/],
+  ["await write('n1', 7, 1);", /:2: write could not happen: .*a key is a string/],
+  ["await write('n1', 'x', '1');", /:2: write could not happen: .*takes \(key, integer\)/],
+  ['', /it made no step/],
+  ["await kill('n1', {}, 1);", /:2: kill could not happen: it takes at most 2 arguments/],
   ['await kill();', /:2: kill could not happen: its target is missing/],
   ["await start('n9');", /:2: start could not happen: unknown target 'n9'/],
   ["await kill(['n1', 'n9']);", /:2: kill could not happen: there is no node 'n9'/],
@@ -205,6 +212,37 @@ it.each([
   const { conclusion, reason } = await run(undefined, { workload, timeLimitMs: 8_000 });
   expect(conclusion).toBe('unknown');
   expect(reason).toMatch(message);
+});
+
+it('makes the steps that follow from one that is not awaited', async () => {
+  const { reason } = await run(async ({ nodes, write, assert: check }) => {
+    void write(nodes, 'x', 1)
+      .then(() => write(nodes, 'x', 2))
+      .then(() => check(false, 'reached'))
+      .catch(() => {});
+  });
+  expect(reason).toMatch(/an assertion failed: reached/);
+});
+
+it('stops trying after the timeout of until, and says that no call succeeded', async () => {
+  const { conclusion, omissions, steps, text } = await run(async ({ kill, start, sleep, until, write }) => {
+    await kill('n1');
+    await until(async () => (await write('n1', 'x', 1)).ok, 100);
+    await start('n1');
+    await sleep(2_000);
+  });
+  expect([conclusion, steps.at(-1)?.f]).toEqual(['valid', 'start']);
+  expect(omissions).toContainEqual(expect.objectContaining({ name: "the scenario's calls" }));
+  expect(text).toMatch(
+    /:\d+: kill \(n1\): applied\n.*:\d+: write x 1 at n1: (fail|info), .*\(the last of \d+ calls\)/,
+  );
+});
+
+it("reads a transaction's key at the end", async () => {
+  const { ops } = await run(async ({ leader, txn }) => void txn(await leader(), [['append', 900, 1]]), {
+    workload: 'append',
+  });
+  expect(ops.findLast(({ f }) => f === 'txn')).toMatchObject({ type: 'ok', value: [['r', 900, [1]]] });
 });
 
 it('names the impossible step of a run with a mutant, too', async () => {

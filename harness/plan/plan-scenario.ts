@@ -1,6 +1,7 @@
 // Plans a test whose main phase is a scenario. The scenario's verbs decide the faults.
 
-import { answerOfEachClient } from '../../workloads/final-answers.ts';
+import { allWorkloads } from '../../workloads/registry.ts';
+import { scenarioReads } from '../../workloads/scenario-reads.ts';
 import type { Scenario } from '../api/scenario.ts';
 import type { TestPlan } from '../controller/state/test-plan.ts';
 import { UsageError } from '../core/errors.ts';
@@ -75,12 +76,12 @@ export function withScenario(plan: TestPlan, config: TestConfig, scenario: Scena
 /** The plan with a script in place of its main phase. That script need not use each fault, or make calls during them. */
 export function withMainScript(plan: TestPlan, name: string, run: Script['run']): TestPlan {
   const { failoverTimeoutMs: _, ...summary } = plan.summary;
-  const f = vocabularyOf(plan).calls.find((each) => each === 'read' || each === 'get');
+  const f = vocabularyOf(plan).calls.find((each) => ['read', 'get', 'txn'].includes(each));
   return {
     ...plan,
     summary: { ...summary, scenario: { name }, isOnceEnough: true },
     script: { replaces: 'main phase', run },
-    ...(f !== undefined && { finalReadsOfScript: (key) => answerOfEachClient({ f, key }) }),
+    ...(f !== undefined && { finalReadsOfScript: (keys, timeoutMs) => scenarioReads(f, keys, timeoutMs) }),
   };
 }
 
@@ -89,7 +90,8 @@ export function vocabularyOf({ workload, system, faults }: TestPlan): Vocabulary
   const served = servedObjects(system)[object];
   const deletes = canDelete === true && system.deletesRegisters === true ? ['delete'] : [];
   const possible = [...calls.filter((f) => served?.includes(f) ?? true), ...deletes];
-  return { faults, calls: checksAnyCalls(workload) ? possible : [], reads };
+  const isBuiltIn = allWorkloads.some(({ name }) => name === workload.name);
+  return { faults, calls: checksAnyCalls(workload) ? possible : [], reads, ...(isBuiltIn && { object }) };
 }
 
 function checksAnyCalls({ checker }: Workload): boolean {

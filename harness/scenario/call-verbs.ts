@@ -9,6 +9,7 @@ import { defined } from '../core/defined.ts';
 import type { NodeName } from '../core/environment.ts';
 import { isJson, shown } from '../generator/validate.ts';
 import { nodeNames } from '../nemesis/fault-context.ts';
+import { refuseWrongArguments } from './call-signatures.ts';
 import { ImpossibleStep, parseNodes } from './impossible-step.ts';
 import type { Stage } from './script.ts';
 
@@ -24,6 +25,8 @@ export interface CallRequest {
   readonly args: readonly unknown[];
   /** The workload's functions that change nothing. */
   readonly reads: readonly string[] | undefined;
+  /** Present for a built-in workload. */
+  readonly object?: string;
   readonly place?: string | undefined;
   /** Gets each attempt that will be repeated. */
   readonly onRetry?: (outcome: CallOutcome) => void;
@@ -31,13 +34,14 @@ export interface CallRequest {
 
 /** Rejects with ImpossibleStep, but not for anything that the store does. */
 export async function makeCall(stage: Stage, request: CallRequest): Promise<CallOutcome> {
-  const { f, args, reads, place, onRetry } = request;
+  const { f, args, reads, object, place, onRetry } = request;
   const [given, ...rest] = args;
   const nodes = servedNodes(stage, given);
+  if (object !== undefined) refuseWrongArguments(object, f, rest);
   const call = callOf(f, rest);
   const taken = stage.reserveKeys(call);
   if (taken !== undefined)
-    throw new ImpossibleStep(`the workload has used the key ${shown(taken)}; choose another, such as "x"`);
+    throw new ImpossibleStep(`the workload has used the key ${shown(taken)}; choose another`);
   const mayRepeat = repeatable.includes(f) || isRead(call, reads);
   for (let attempt = 0; ; attempt++) {
     const node = nodes[attempt % nodes.length] as NodeName;

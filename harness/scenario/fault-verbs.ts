@@ -35,11 +35,6 @@ export class FaultVerbs {
     return cutOffNodes(this.#partition, this.#nodes);
   }
 
-  /** Resolves when the calls that were asked for so far have ended. */
-  async settled(): Promise<void> {
-    await this.#last;
-  }
-
   /** Resolves to the nodes that it hit. */
   async call(
     name: FaultCallName,
@@ -49,6 +44,7 @@ export class FaultVerbs {
   ): Promise<readonly NodeName[]> {
     const value = faultValue(name, { target, options }, this.#nodes);
     const outcome = await this.#inTurn(() => this.#make(name, value, place));
+    if (!name.isHeal && Array.isArray(target)) this.#refuseSpared(outcome);
     return name.f === startPartition.f ? this.cutOff() : (affectedTargets(outcome) ?? []);
   }
 
@@ -77,6 +73,16 @@ export class FaultVerbs {
       (node) => lostPeers(this.#partition, node, this.#nodes).length < this.#nodes.length - 1,
     );
     return connected.length > 0 ? connected : others;
+  }
+
+  /** A named node that is dead already needs no fault. */
+  #refuseSpared({ evidence }: FaultRecord): void {
+    const { nodeStates } = this.#stage.context;
+    for (const [node, { status }] of Object.entries(evidence.nodes ?? {}))
+      if (status === 'skipped' && nodeStates.state(node) !== 'dead')
+        throw new ImpossibleStep(
+          `it hit only some of its nodes, and not ${node}: ${nodeStates.impairment(node) ?? 'it was skipped'}`,
+        );
   }
 
   #isCut(receiver: NodeName, sender: NodeName): boolean {

@@ -28,21 +28,24 @@ type Failure = Omit<Extract<ScenarioEnd, { place: string }>, 'steps'>;
 interface OpenStep {
   readonly verb: string;
   readonly place: string;
+  readonly ended: PromiseWithResolvers<void>;
   lastAttempt?: CallOutcome;
 }
 
+/** What they wait for may never happen. */
+const droppedWaits = ['leader', 'until'];
 const maxReasonLength = 300;
 
 export async function runScenario(stage: Stage, run: ScenarioRun): Promise<ScenarioEnd> {
   const table = makeVerbs(stage, run);
-  const impossible = Promise.withResolvers<Failure>();
+  const stopped = Promise.withResolvers<Failure>();
   const open = new Set<OpenStep>();
   let steps = 0;
 
   /** An impossible step ends the scenario, and never settles, so no `catch` can hide it. */
   function watched(verb: string, act: Verb): (...args: unknown[]) => Promise<unknown> {
     return async function step(...args) {
-      const current: OpenStep = { verb, place: callerOf(step) ?? run.name };
+      const current: OpenStep = { verb, place: callerOf(step) ?? run.name, ended: Promise.withResolvers() };
       const onRetry = (outcome: CallOutcome): void => void (current.lastAttempt = outcome);
       open.add(current);
       steps++;
@@ -51,20 +54,39 @@ export async function runScenario(stage: Stage, run: ScenarioRun): Promise<Scena
       } catch (error) {
         // The condition of `until` is the user's own code.
         if (!(error instanceof ImpossibleStep || error instanceof UsageError)) throw error;
-        impossible.resolve(impossibleStep(current, error.message));
+        stopped.resolve(impossibleStep(current, error.message));
         return await new Promise(() => {});
       } finally {
         open.delete(current);
+        current.ended.resolve();
       }
     };
   }
 
+  /** It stops the scenario too, so that a `catch` or a race cannot hide it. */
+  function assert(condition: unknown, message = 'the condition is false'): void {
+    if (condition) return;
+    const error = new AssertionError({ message, stackStartFn: assert });
+    stopped.resolve(thrownBy(run, error));
+    throw error;
+  }
+
+  /** Those that the scenario has not awaited, as in `forEach`, and those that follow from them. */
+  async function remainingSteps(): Promise<void> {
+    for (;;) {
+      const step = open.values().find(({ verb }) => !droppedWaits.includes(verb));
+      if (step === undefined) return;
+      await step.ended.promise;
+      await stage.sleep(1);
+    }
+  }
+
   async function play(): Promise<Failure | undefined> {
-    const verbs = table.verbs.entries().map(([verb, act]) => [verb, watched(verb, act)]);
+    const verbs = table.entries().map(([verb, act]) => [verb, watched(verb, act)]);
     const nodes = nodeNames(stage.context.environment);
     try {
       await run.scenario({ ...Object.fromEntries(verbs), nodes: [...nodes], assert } as Verbs);
-      await table.settled();
+      await remainingSteps();
       return undefined;
     } catch (error) {
       return thrownBy(run, error);
@@ -72,14 +94,12 @@ export async function runScenario(stage: Stage, run: ScenarioRun): Promise<Scena
   }
 
   const late = stage.sleep(run.timeLimitMs).then(() => outOfTime(run, [...open].at(-1)));
-  const failure = await Promise.race([impossible.promise, play(), late]);
+  const failure = await Promise.race([stopped.promise, play(), late]);
+  if (failure === undefined && steps === 0)
+    return { kind: 'impossible', place: run.name, reason: 'it made no step', steps };
   if (failure === undefined) return { kind: 'finished', steps };
   stage.cancelSteps();
   return { ...failure, steps };
-}
-
-function assert(condition: unknown, message = 'the condition is false'): void {
-  if (!condition) throw new AssertionError({ message, stackStartFn: assert });
 }
 
 function impossibleStep({ verb, place }: OpenStep, why: string): Failure {
@@ -106,7 +126,9 @@ function thrownBy({ name }: ScenarioRun, error: unknown): Failure {
   const isAssertion = isFailedAssertion(error);
   const text = isAssertion ? (error as Error).message : errorText(error);
   const reason = stripVTControlCharacters(text).replaceAll(/\s+/g, ' ').trim().slice(0, maxReasonLength);
-  return { kind: isAssertion ? 'assertion' : 'error', place: placeOf(error) ?? name, reason };
+  const hint =
+    error instanceof ReferenceError ? '; if that is a verb, add it to the parameter of the scenario' : '';
+  return { kind: isAssertion ? 'assertion' : 'error', place: placeOf(error) ?? name, reason: reason + hint };
 }
 
 function callerOf(called: (...args: never[]) => unknown): string | undefined {

@@ -2,6 +2,7 @@
 // on one executor (harness/controller/script/executor.ts), which they see as a stage.
 
 import type { Call, Op } from '../../checkers/history/operation.ts';
+import type { Json } from '../../checkers/json.ts';
 import type { NodeName } from '../core/environment.ts';
 import type { ScenarioEnd } from '../facts/scenario-end.ts';
 import type { Thread } from '../generator/generator.ts';
@@ -48,5 +49,5 @@ export interface Stage {
   /** For a script that replaces the main phase, in which the workload is stopped at first. */
   runWorkload(isRunning: boolean): void;
   /** Keeps the workload off this call's keys. Returns one of them instead, if the workload has already used it. */
-  reserveKeys(call: Call): string | undefined;
+  reserveKeys(call: Call): Json | undefined;
 }

@@ -4,7 +4,7 @@ import type { CallOutcome } from '../api/scenario.ts';
 import { nodeNames } from '../nemesis/fault-context.ts';
 import { makeCall } from './call-verbs.ts';
 import { FaultVerbs } from './fault-verbs.ts';
-import { parseNodes } from './impossible-step.ts';
+import { ImpossibleStep, parseNodes } from './impossible-step.ts';
 import type { Stage } from './script.ts';
 import { faultVerbsOf, verbOf } from './verb-names.ts';
 import { awaitLeader, sleep, statusOf, until } from './waits.ts';
@@ -16,6 +16,8 @@ export interface Vocabulary {
   readonly calls: readonly string[];
   /** Those that change nothing. */
   readonly reads: readonly string[] | undefined;
+  /** Present for a built-in workload. */
+  readonly object?: string;
 }
 
 /** Who has used a verb. */
@@ -29,18 +31,13 @@ export interface Caller {
 /** Rejects with ImpossibleStep or UsageError if it cannot happen. */
 export type Verb = (args: readonly unknown[], caller: Caller) => Promise<unknown>;
 
-export interface VerbTable {
-  readonly verbs: ReadonlyMap<string, Verb>;
-  /** Resolves when the faults that were asked for so far are injected or healed. */
-  settled(): Promise<void>;
-}
-
-export function makeVerbs(stage: Stage, { faults, calls, reads }: Vocabulary): VerbTable {
+export function makeVerbs(
+  stage: Stage,
+  { faults, calls, ...workload }: Vocabulary,
+): ReadonlyMap<string, Verb> {
   const nodes = nodeNames(stage.context.environment);
   const faultVerbs = new FaultVerbs(stage);
   const verbs = new Map<string, Verb>();
-  for (const f of calls)
-    verbs.set(verbOf(f), (args, caller) => makeCall(stage, { f, args, reads, ...caller }));
   for (const [verb, name] of faultVerbsOf(faults))
     verbs.set(verb, ([target, options], { place }) => faultVerbs.call(name, target, options, place));
   if (faults.includes('partition')) {
@@ -52,9 +49,24 @@ export function makeVerbs(stage: Stage, { faults, calls, reads }: Vocabulary): V
     return awaitLeader(stage, (node) => named?.includes(node) ?? !faultVerbs.cutOff().includes(node));
   });
   verbs.set('status', async ([node]) => statusOf(stage, parseNodes([node], nodes)[0] ?? ''));
-  verbs.set('until', ([condition]) => until(stage, condition as () => unknown));
+  verbs.set('until', ([condition, timeoutMs]) => until(stage, condition as () => unknown, timeoutMs));
   verbs.set('sleep', ([ms]) => sleep(stage, ms));
   verbs.set('startWorkload', async () => stage.runWorkload(true));
   verbs.set('stopWorkload', async () => stage.runWorkload(false));
-  return { verbs, settled: () => faultVerbs.settled() };
+  const storeCalls = calls.map((f): [string, Verb] => [
+    verbOf(f),
+    (args, caller) => makeCall(stage, { f, args, ...workload, ...caller }),
+  ]);
+  return new Map([
+    ...storeCalls,
+    ...verbs.entries().map(([name, verb]) => [name, withTwoArguments(verb)] as const),
+  ]);
+}
+
+/** Only a call to the store takes more. */
+function withTwoArguments(verb: Verb): Verb {
+  return async (args, caller) => {
+    if (args.length > 2) throw new ImpossibleStep(`it takes at most 2 arguments, but got ${args.length}`);
+    return verb(args, caller);
+  };
 }

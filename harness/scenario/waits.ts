@@ -13,25 +13,35 @@ const pollMs = 10;
 const statusTimeoutMs = 2_000;
 
 export async function sleep(stage: Stage, ms: unknown): Promise<void> {
-  if (typeof ms !== 'number' || !(ms >= 0))
-    throw new ImpossibleStep(`expected a number of milliseconds, but got ${shown(ms)}`);
-  await stage.sleep(ms);
+  await stage.sleep(parseMs(ms));
 }
 
+/** Resolves to undefined after the timeout. */
 export async function until<Result>(
   stage: Stage,
   condition: () => Result | Promise<Result>,
-): Promise<NonNullable<Result>> {
+  timeoutMs: unknown = Infinity,
+): Promise<Result | undefined> {
   if (typeof condition !== 'function') throw new ImpossibleStep('expected a function, as in until(() => …)');
+  const deadlineMs = stage.nowMs() + parseMs(timeoutMs);
   for (;;) {
     const result = await condition();
     if (result) return result;
+    if (stage.nowMs() >= deadlineMs) return undefined;
     await stage.sleep(pollMs);
   }
 }
 
+function parseMs(ms: unknown): number {
+  if (typeof ms === 'number' && ms >= 0) return ms;
+  throw new ImpossibleStep(`expected a number of milliseconds, but got ${shown(ms)}`);
+}
+
 /** Of several that claim to lead, only one with a higher term than the others counts. */
-export function awaitLeader(stage: Stage, isCandidate: (node: NodeName) => boolean): Promise<NodeName> {
+export function awaitLeader(
+  stage: Stage,
+  isCandidate: (node: NodeName) => boolean,
+): Promise<NodeName | undefined> {
   const { context, signal } = stage;
   if (context.system.leaderless) throw new ImpossibleStep(`${context.system.name} has no leader`);
   return until(stage, async () => {

@@ -23,7 +23,7 @@ import { blockedClause, withBlockedReason } from './blocked-text.ts';
 import type { Gate, TestCase } from './gate.ts';
 import { omissionsOf, testWarnings } from './gate-omissions.ts';
 import { rowIdOf } from './listed-tests.ts';
-import { hasVerdict, type TestOutcome, type TestState, testOutcome } from './test-outcome.ts';
+import { faultsTested, hasVerdict, type TestOutcome, type TestState, testOutcome } from './test-outcome.ts';
 import { type TestedSystem, testedSystems } from './tested-systems.ts';
 
 export interface GateVerdict {
@@ -67,8 +67,14 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   const omissions = omissionsOf(gate, tests, bySystem);
   const untested = omissionsText(omissions.filter(({ isOfMachine }) => isOfMachine));
   const missing = [
-    ...missingNames('workload', policy.requiredWorkloads, tests, ({ workload }) => [workload], campaign),
-    ...missingNames('fault', policy.requiredFaults, tests, ({ faults }) => faults, campaign),
+    ...missingNames(
+      'workload',
+      policy.requiredWorkloads,
+      tests,
+      ({ testCase }) => [testCase.workload],
+      campaign,
+    ),
+    ...missingNames('fault', policy.requiredFaults, tests, faultsTested, campaign),
     ...missingImage(policy.image, tests, campaign),
   ];
   const part = shard && `part ${shard.index} of ${shard.count}`;
@@ -192,10 +198,10 @@ function missingNames(
   what: 'workload' | 'fault',
   required: readonly string[] = [],
   tests: readonly TestOutcome[],
-  namesOf: (testCase: TestCase) => readonly string[],
+  namesOf: (test: TestOutcome) => readonly string[],
   campaign: Campaign | undefined,
 ): readonly string[] {
-  const covered = new Set(tests.filter(hasVerdict).flatMap(({ testCase }) => namesOf(testCase)));
+  const covered = new Set(tests.filter(hasVerdict).flatMap(namesOf));
   return required
     .filter((name) => !covered.has(name) && trialsWith(campaign, what, name) === 0)
     .map((name) => `the required ${what} ${name}`);

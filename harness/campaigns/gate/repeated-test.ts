@@ -18,6 +18,7 @@ export function testCaseWithSeed(
   return {
     name,
     workload: plan.workload,
+    ...(plan.scenario && { scenario: plan.scenario.name }),
     system: plan.system.name,
     environment: plan.environment,
     faults: plan.faults.map((fault) => fault.name),

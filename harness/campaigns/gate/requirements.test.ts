@@ -109,3 +109,16 @@ describe('the fuzz trials in which an expected violation occurred', () => {
     ]);
   });
 });
+
+it.each([
+  ['kill', 'valid'],
+  ['pause', 'unknown'],
+])(
+  'a scenario that takes kill and pause, and only kills, leaves a gate that requires %s %s',
+  (fault, conclusion) => {
+    const test = testCase('a', { scenario: 'incident', faults: ['kill', 'pause'] });
+    const checklist = [{ kind: 'fault', name: 'kill', status: 'met', detail: '' } as const];
+    const gate = gateOf([[test, attempt('valid', { checklist })]], { policy: { requiredFaults: [fault] } });
+    expect(concludeGate(gate, '2026-05-01').conclusion).toBe(conclusion);
+  },
+);

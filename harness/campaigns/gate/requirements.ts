@@ -9,7 +9,7 @@ import type { ExpectedViolation, Policy } from '../runner/policy.ts';
 import { imagesOf, missingImage, trialsAcceptedBy, trialsWith } from './conclude-gate.ts';
 import type { Gate } from './gate.ts';
 import { countTests } from './listed-tests.ts';
-import { hasVerdict, percentText, type TestOutcome } from './test-outcome.ts';
+import { faultsTested, hasVerdict, percentText, type TestOutcome } from './test-outcome.ts';
 
 export function requirementsOf(
   policy: Policy,
@@ -41,7 +41,7 @@ export function requirementsOf(
     ...requiredFaults.map((name) =>
       tested(
         `Fault ${name} is tested`,
-        decided.filter(({ testCase }) => testCase.faults.includes(name)),
+        decided.filter((test) => faultsTested(test).includes(name)),
         trialsWith(campaign, 'fault', name),
       ),
     ),

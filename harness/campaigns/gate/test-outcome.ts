@@ -40,6 +40,12 @@ export function hasVerdict({ state }: TestOutcome): boolean {
   return state !== 'not-run' && state !== 'harness-failure' && state !== 'unknown';
 }
 
+/** For a test with a verdict. Any other is unknown without each of its faults, but a scenario need not use all that it takes. */
+export function faultsTested({ testCase, checklist }: TestOutcome): readonly string[] {
+  if (testCase.scenario === undefined) return testCase.faults;
+  return checklist.flatMap(({ kind, name, status }) => (kind === 'fault' && status === 'met' ? name : []));
+}
+
 /** The violation that the reports of a failed test are about: the first that is not accepted. */
 export function newViolationOf({ state, attempt, entries }: TestOutcome): Violation | undefined {
   if (state !== 'violation') return undefined;

@@ -60,11 +60,15 @@ export async function testInChild(
   return { run, folder };
 }
 
-function refuseObjects({ system, workload }: TestConfig): void {
+function refuseObjects({ system, workload, scenario }: TestConfig): void {
   const reason = 'the simulator runs in another process, which cannot use an object from this one';
   if (typeof system === 'object')
     throw new UsageError(
       `system: ${reason}; put the adapter in a file, as its default export, and pass its path, as in system: './store.mjs'`,
+    );
+  if (scenario !== undefined)
+    throw new UsageError(
+      `scenario: ${reason}; export it from a file, and pass that file's path as the workload`,
     );
   if (typeof workload !== 'string')
     throw new UsageError(

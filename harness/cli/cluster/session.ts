@@ -7,7 +7,7 @@ import { runningMembers } from '../../nemesis/choose-nodes.ts';
 import { vocabularyOf } from '../../plan/plan-scenario.ts';
 import { ImpossibleStep } from '../../scenario/impossible-step.ts';
 import type { Stage } from '../../scenario/script.ts';
-import { type Caller, makeVerbs, type VerbTable, type Vocabulary } from '../../scenario/verbs.ts';
+import { type Caller, makeVerbs, type Verb, type Vocabulary } from '../../scenario/verbs.ts';
 import type { Reply } from './control-port.ts';
 import type { DoneStep } from './session-scenario.ts';
 import { replyTo } from './step-reply.ts';
@@ -34,7 +34,7 @@ export class Session {
   readonly grammar: Grammar;
   readonly #stage: Stage;
   readonly #vocabulary: Vocabulary;
-  readonly #table: VerbTable;
+  readonly #verbs: ReadonlyMap<string, Verb>;
   #last: Promise<unknown> = Promise.resolve();
   #open: OpenCommand | undefined;
 
@@ -42,12 +42,12 @@ export class Session {
     const { nodes, checker } = plan.summary;
     this.#stage = stage;
     this.#vocabulary = vocabularyOf(plan);
-    this.#table = makeVerbs(
+    this.#verbs = makeVerbs(
       withSleep(stage, (ms) => this.#sleep(ms)),
       this.#vocabulary,
     );
     const isRegister = checker?.checker === 'linearizable' && checker.model === 'cas-register';
-    this.grammar = { ...this.#vocabulary, nodes, verbs: [...this.#table.verbs.keys()], isRegister };
+    this.grammar = { ...this.#vocabulary, nodes, verbs: [...this.#verbs.keys()], isRegister };
   }
 
   /** Rejects with ImpossibleStep or UsageError, after which the session goes on. `signal` ends its waits. */
@@ -88,7 +88,7 @@ export class Session {
     const values = args.map((each) =>
       isNodes(each) ? (each.isList ? each.names : each.names[0]) : each.json,
     );
-    return this.#table.verbs.get(verb)?.(values, this.#open ?? {});
+    return this.#verbs.get(verb)?.(values, this.#open ?? {});
   }
 
   #namesRole({ args }: TypedCommand): boolean {

@@ -27,16 +27,15 @@ export function thenFinalReads(test: ScheduleOptions): Wrapper {
     then(phases(earlier, onNemesis(begin('final'))), withinFinalTimeout(finalGenerator, test));
 }
 
-/** A scenario's keys get final reads too. They come last, when the workload has waited for replicas that lag. */
+/** A scenario's keys get final reads too. */
 export function thenScriptReads(test: ScheduleOptions): Wrapper {
   const { executor, finalReadsOfScript } = test;
   if (executor === undefined || finalReadsOfScript === undefined) return (earlier) => earlier;
-  const readsOf = (key: string): OpGenerator => withinFinalTimeout(finalReadsOfScript(key), test);
-  return (earlier) =>
-    phases(
-      earlier,
-      deferred(() => phases(...executor.keys().map(readsOf))),
-    );
+  const reads = pipe(
+    deferred(() => finalReadsOfScript(executor.keys(), finalTimeoutMs(test))),
+    whileSucceeding(() => finalTimeoutMs(test)),
+  );
+  return (earlier) => phases(earlier, finalCalls(reads));
 }
 
 /** After a time without calls, the workload checks again, and makes another lap. */

@@ -1,5 +1,6 @@
 // What the phases of a run are made from.
 
+import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { Stream } from '../../core/random.ts';
 import type { Role } from '../../core/roles.ts';
@@ -19,7 +20,7 @@ export interface ScheduleOptions extends Partial<PlannedAdditions> {
   readonly faults: readonly Fault[];
   /** By default, each fault follows its own random schedule. */
   readonly executor?: Pick<Executor, 'generator' | 'replaces' | 'holdsWorkload' | 'keys'> | undefined;
-  readonly finalReadsOfScript?: (key: string) => OpGenerator;
+  readonly finalReadsOfScript?: (keys: readonly Json[], timeoutMs: number) => OpGenerator;
   /** If set, faults take turns, and clients slow down during each. */
   readonly outages?: OutageOptions | undefined;
   /** Operations per second of all clients together. */

@@ -2,6 +2,7 @@
 // call. Unlike other generators, this one has state, since nobody can know a script's next step without running it.
 
 import type { Call, Op } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
 import type { Cancel, Timers } from '../../core/time/run-time.ts';
@@ -92,7 +93,7 @@ export class Executor implements Stage, Disposable {
     this.#announce();
   }
 
-  reserveKeys(call: Call): string | undefined {
+  reserveKeys(call: Call): Json | undefined {
     return this.#keys.reserve(call);
   }
 
@@ -118,8 +119,8 @@ export class Executor implements Stage, Disposable {
   }
 
   /** The keys of the script's own calls. */
-  keys(): readonly string[] {
-    return [...this.#keys.named];
+  keys(): readonly Json[] {
+    return [...this.#keys.reserved];
   }
 
   [Symbol.dispose](): void {

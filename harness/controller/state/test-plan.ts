@@ -2,6 +2,7 @@
 
 import type { Checker } from '../../../checkers/checker.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import type { Json } from '../../../checkers/json.ts';
 import type { LiveChecker } from '../../../checkers/online/live-checker.ts';
 import type * as api from '../../api/run.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
@@ -32,8 +33,8 @@ export interface TestPlan {
   readonly generator?: OpGenerator;
   /** Absent: faults come at random times. */
   readonly script?: Script;
-  /** The reads that show what has become of a key that the script has used. */
-  readonly finalReadsOfScript?: (key: string) => OpGenerator;
+  /** The reads that show what has become of the keys that the script has used. */
+  readonly finalReadsOfScript?: (keys: readonly Json[], timeoutMs: number) => OpGenerator;
   /** Client threads and keys that get no calls from some time on. */
   readonly stopped?: Stopped;
   /** The seeds that take over at these times in the history, by changing `salt`. */

@@ -16,6 +16,7 @@ import { asSentence, violationSections } from '../violation/describe-violation.t
 import { rivalWriters } from '../violation/rival-writers.ts';
 import { raftAdviceParagraph } from './raft-advice.ts';
 import { answerNotes } from './run-remarks.ts';
+import { scenarioSteps } from './scenario-steps.ts';
 import { sentenceParts } from './sentence-parts.ts';
 import { checkedLine, lineOf, raftLine, remarkParts } from './verdict-parts.ts';
 import { diagramOf, plainLines } from './verdict-text.ts';
@@ -61,6 +62,7 @@ export function terminalSummary(
   const style = colours ? (['bold', colorOf[verdict.conclusion]] as const) : undefined;
   return [
     ...fittingDiagram(run, columns),
+    ...scenarioSteps(run, maxDiagramLines).map((line) => `  ${shortened(line, columns - 2)}`),
     ...headline.map((line) => (style === undefined ? line : styleText([...style], line, skipStreamCheck))),
     ...rivalWriters(run).flatMap(wrap),
     ...(checked === undefined ? [] : [extentLine(run), raftLine(run) ?? []].flat().flatMap(wrap)),

@@ -15,6 +15,7 @@ import { drawnOperations, proofIds } from '../violation/mentioned-operations.ts'
 import { raftParts } from '../violation/raft-steps.ts';
 import { textDiagram } from '../violation/text-diagram.ts';
 import { raftAdviceParagraph } from './raft-advice.ts';
+import { scenarioSteps } from './scenario-steps.ts';
 import {
   factLines,
   incidentParts,
@@ -28,6 +29,7 @@ import {
 } from './verdict-parts.ts';
 
 const maxListed = 10;
+const maxSteps = 30;
 /** A text diagram has little room for operations outside the counterexample. */
 const maxCited = 3;
 
@@ -54,6 +56,7 @@ export function verdictText(
         (part) => ['', ...plainLines([part])],
       ),
     () => raftAdviceParagraph(run),
+    () => stepLines(run),
     () => ['', ...factLines(run)],
     () => ['', ...nextLines(run, directory, hasReport)],
   ]);
@@ -100,6 +103,11 @@ export function explanationText(run: TestRun): string {
     () => raftLines(run),
     () => plainLines(remarkParts(run)),
   ]);
+}
+
+function stepLines(run: TestRun): string[] {
+  const lines = scenarioSteps(run, maxSteps);
+  return lines.length === 0 ? [] : ['', ...plainLines([{ title: 'Steps', lines }])];
 }
 
 function raftLines(run: TestRun): string[] {
