@@ -16,7 +16,6 @@ import { parseSavedConfig } from '../config/saved-config.ts';
 import type { TestConfig } from '../config/test-config.ts';
 import { typedObject } from '../config/typed-object.ts';
 import { simulatesStore } from '../environments.ts';
-import { isSystemFile } from '../user-files/system-file.ts';
 import { defaultFaultsOf } from './default-faults.ts';
 import { type FaultRecording, faultRecording } from './fault-recording.ts';
 import { dueEndMs } from './main-end.ts';
@@ -68,7 +67,7 @@ export async function recordedFaults(path: string): Promise<RecordedFaults> {
     throw new UsageError(
       `--faults ${path}: does not exist; ${/^[a-z][\w,:-]*$/.test(path) ? `to inject faults by name, use --nemesis ${path}; otherwise ` : ''}give a run directory, a finding or a faults.json`,
     );
-  if (found.isFile() && isSystemFile(path))
+  if (found.isFile() && /\.[cm]?[jt]s$/.test(path))
     throw new UsageError(
       `--faults ${path}: a scenario is a test of its own; run it with: faultline test ${path}`,
     );
