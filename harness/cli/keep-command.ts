@@ -147,6 +147,16 @@ function reportNotKept(forms: readonly MeasuredForm[], interruptedBy: NodeJS.Sig
     printProse(`Not kept: the test could not run: ${safeLine(problem)}`);
     return exitCodes.harnessFailure;
   }
+  if (totalOf(forms).runs === 0) {
+    printProse('Not kept: the time ran out before a run had finished. Raise --time-budget.');
+    return exitCodes.unknown;
+  }
+  if (forms.some(({ failures }) => failures > 0)) {
+    printProse(
+      `Not kept: in ${runs}, the violation showed only in scenarios that could not finish their steps, and so might never pass. Minimize it first with "faultline why", or raise --time-budget.`,
+    );
+    return exitCodes.unknown;
+  }
   printProse(
     `Not kept: the violation was not reproduced in ${runs}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --time-budget or --tries.`,
   );
@@ -156,6 +166,6 @@ function reportNotKept(forms: readonly MeasuredForm[], interruptedBy: NodeJS.Sig
 function printCost(kept: MeasuredForm, tries: number): void {
   const cost = durationText(Math.ceil((tries * kept.totalMs) / kept.runs / 1_000) * nanosPerSecond);
   printProse(
-    `"faultline gate" runs it first; ${passChanceText(kept, tries)}. Once it is fixed, these runs take about ${cost}; a smaller "tries" in the file shortens that.`,
+    `"faultline gate" runs it first; ${passChanceText(kept, tries)}. Once it is fixed, these runs take about ${cost}${tries > 1 ? '; a smaller "tries" in the file shortens that' : ''}.`,
   );
 }

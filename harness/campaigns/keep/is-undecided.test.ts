@@ -15,5 +15,10 @@ it.each([
   ['had a violation, and a step that could not happen', 'violation', [scenario], true],
   ['had a violation, and a fault that failed', 'violation', [harness], true],
 ] as const)('a run that %s', (_, conclusion, checklist, expected) => {
-  expect(isUndecided({ conclusion, ...(checklist && { checklist }) })).toBe(expected);
+  expect(isUndecided({ conclusion, violations: [], ...(checklist && { checklist }) })).toBe(expected);
+});
+
+it('a crash explains a step that could not happen', () => {
+  const violations = [{ shape: 'crashes', sentence: '' }];
+  expect(isUndecided({ conclusion: 'violation', violations, checklist: [scenario, harness] })).toBe(false);
 });

@@ -8,11 +8,14 @@ import type { RunOutcome } from '../runner/attempt.ts';
 export function isUndecided({
   conclusion,
   checklist,
-}: Pick<RunOutcome, 'conclusion' | 'checklist'>): boolean {
+  violations,
+}: Pick<RunOutcome, 'conclusion' | 'checklist' | 'violations'>): boolean {
   if (conclusion === 'valid') return false;
   if (checklist === undefined) return true;
   // With a mutant, a run without a violation is always unknown.
   const open = withoutMutantGoal(checklist).filter((item) => item.status === 'not-shown');
   if (conclusion !== 'violation') return open.length > 0;
+  // A node that crashes as it starts fails its step and the last heal.
+  if (violations.some(({ shape }) => shape === 'crashes')) return false;
   return open.some(({ name, obstacle }) => name === scenarioCheck || obstacle === 'harness-failure');
 }

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
+import { type UncheckedItem, unchecked } from '../../../../checkers/unchecked-item.ts';
 import { UsageError } from '../../../core/errors.ts';
 import { readJsonc } from '../../../plan/config/read-jsonc.ts';
 import { type KeptFinding, parseFinding } from '../../../plan/faults/saved-finding.ts';
@@ -67,11 +68,24 @@ export async function readFindings(directory: string): Promise<readonly NamedFin
   return findings;
 }
 
+/** A gate does not look into subdirectories, which may hold helpers or retired findings, so it lists each as not checked. */
+export async function skippedSubdirectories(directory: string): Promise<readonly UncheckedItem[]> {
+  const entries = await readdir(directory, { withFileTypes: true }).catch(() => []);
+  const why = `a gate runs only the findings at the top of ${directoryName}`;
+  return entries
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => unchecked({ level: 'warning', name: `the files in ${directoryName}/${name}`, why }));
+}
+
 /** Undefined for a module that is not a finding. Throws UsageError. */
 export async function readFinding(path: string): Promise<NamedFinding | undefined> {
   const isJson = extname(path).toLowerCase() === '.json';
   const finding = await (isJson ? readJsonFinding(path) : readScenarioFinding(path));
-  return finding && { name: basename(path, extname(path)), path, finding };
+  // Its tests and their run directories are named after it.
+  const name = basename(path, extname(path))
+    .replaceAll(/[^\w.-]+/g, '-')
+    .replace(/^[.-]+/, '');
+  return finding && { name: name || 'finding', path, finding };
 }
 
 async function readJsonFinding(path: string): Promise<KeptFinding | SavedTrial> {

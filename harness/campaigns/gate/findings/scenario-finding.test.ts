@@ -1,9 +1,9 @@
-import { mkdtempDisposable, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { testsOfFinding } from './finding-tests.ts';
-import { readFindings } from './findings-directory.ts';
+import { readFindings, skippedSubdirectories } from './findings-directory.ts';
 import { readScenarioFinding, type ScenarioFinding, withFinding } from './scenario-finding.ts';
 
 const keptFile = join(import.meta.dirname, '../../../stored/testdata/scenario-finding-1.mjs');
@@ -46,4 +46,16 @@ it('a scenario that is kept again has only the new finding', async () => {
   const finding = { ...((await readScenarioFinding(keptFile)) as ScenarioFinding), violation: '\n};\n*/' };
   const [read] = await findingsIn({ 'a.mjs': withFinding(withFinding(kept, finding), finding) });
   expect(read?.finding).toEqual(finding);
+});
+
+it('names a finding so that its runs can have a directory', async () => {
+  expect(await findingsIn({ 'issue #12.mjs': kept })).toMatchObject([{ name: 'issue-12' }]);
+});
+
+it('lists a subdirectory as not checked', async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'faultline-findings-'));
+  await mkdir(join(directory.path, 'disk'));
+  expect(await skippedSubdirectories(directory.path)).toMatchObject([
+    { name: 'the files in faultline-findings/disk' },
+  ]);
 });

@@ -138,3 +138,18 @@ it('prints no call whose name would be code', () => {
   const steps = [{ kind: 'verb', verb: 'x(); process.exit', args: [] }] as const;
   expect(canPrint({ steps, rounds: 1, hasWorkload: false })).toBe(false);
 });
+
+it('makes no scenario of a run in which a correct node might have exited', async () => {
+  const run = await scriptedRun([
+    'n1 write x 1',
+    onNode('fill-disk', 'n1', {}),
+    'n1 write x 2',
+    kill('n1'),
+    start('n1'),
+    'n1 read x 1',
+  ]);
+  const scriptsUnder = (faults: readonly string[]) =>
+    scriptsOfRun({ ...run, plan: { ...run.plan, checker, faults: faultBands(faults) } });
+  expect(scriptsUnder(['kill'])).not.toEqual([]);
+  expect(scriptsUnder(['kill', 'disk-full'])).toEqual([]);
+});

@@ -1,6 +1,8 @@
 // The scripts that may repeat a run's violation with other seeds, the simplest first.
 
+import { isRead } from '../../../../checkers/history/reads.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
+import { failingDiskFaults } from '../../../facts/disk-faults.ts';
 import { type FocusedRun, mainViolation } from '../../runner/main-violation.ts';
 import { occurredAt } from '../../runner/run-violation.ts';
 import { acceptsAnyCalls } from '../../why/violation-scripts.ts';
@@ -16,6 +18,9 @@ const slackMs = 300;
 /** The workload's time before the faults of each round, to write what they may lose. */
 const leadInMs = 500;
 
+/** A correct node may exit under these faults, so no later step could count on it. */
+const mayEndNode: readonly string[] = [...failingDiskFaults, 'corrupt'];
+
 const eager: Pace = { maxIdleMs: 0 };
 const brisk: Pace = { maxIdleMs: 300 };
 const asRecorded: Pace = { maxIdleMs: 3_000 };
@@ -27,6 +32,7 @@ export function scriptsOfRun(run: FocusedRun): readonly Script[] {
   if (violation === undefined || (plan.roles?.length ?? 1) > 1) return [];
   const atMs = (occurredAt(run, violation) ?? history.time(history.length - 1)) / nanosPerMs;
   const faults = faultEvents(run, atMs, atMs + slackMs);
+  if (faults.some(({ fault }) => mayEndNode.includes(fault))) return [];
   const elections = electionEvents(run).filter((election) => election.atMs <= atMs);
   const { counterexample } = violation;
   const calls = counterexample && acceptsAnyCalls(plan) ? callEvents(run, counterexample) : [];
@@ -43,7 +49,10 @@ export function scriptsOfRun(run: FocusedRun): readonly Script[] {
     hasWorkload: true,
   });
   return [
-    ...(calls.length === 0 ? [] : [withCalls(eager, 1), withCalls(eager, 10)]),
+    // Reads alone could only fail through the workload's keys.
+    ...(calls.every(({ call }) => isRead(call, plan.reads))
+      ? []
+      : [withCalls(eager, 1), withCalls(eager, 10)]),
     ...(faults.length === 0 ? [] : [withWorkload(asRecorded, 5), withWorkload(brisk, 15)]),
   ].filter((script) => script.steps.length <= maxSteps && canPrint(script));
 }

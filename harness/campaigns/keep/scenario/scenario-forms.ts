@@ -1,9 +1,10 @@
 // The forms of a finding that are scenarios: those made from a run's steps, or the scenario that the run had.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, extname, relative, resolve } from 'node:path';
 import { classicScenarioPath } from '../../../../workloads/classic-scenarios.ts';
 import { defined } from '../../../core/defined.ts';
+import { UsageError } from '../../../core/errors.ts';
 import { type SavedConfig, without } from '../../../plan/config/saved-config.ts';
 import { configOfFinding, memberLines } from '../../../plan/faults/saved-finding.ts';
 import { toCommand } from '../../../plan/flags/config-command.ts';
@@ -18,8 +19,8 @@ import type { Script } from './step.ts';
 /** Beyond its sleeps, a script gets this time in all, and this time for the waits of each round. */
 const spareMs = { total: 120_000, perRound: 10_000 };
 
-/** A relative path in an import, or in the option `workload`. */
-const relativePath = /(?<=\b(?:from|import|workload['"]?:)\s*\(?\s*['"])\.\.?\/[^'"\n]*/g;
+/** A relative path in an import, a URL, or the option `workload`. */
+const relativePath = /(?<=\b(?:from|import|URL|workload['"]?:)\s*\(?\s*['"])\.\.?\/[^'"\n]*/g;
 
 export function derivedForms(kept: FindingToKeep): readonly FindingForm[] {
   const { run, finding, project } = kept;
@@ -42,9 +43,13 @@ export function derivedForms(kept: FindingToKeep): readonly FindingForm[] {
   }));
 }
 
-/** For a run that was a scenario, either a user's file or a classic. */
+/** For a run that was a scenario, either a user's file or a classic. Throws UsageError. */
 export function copiedForm(kept: FindingToKeep): FindingForm {
   const original = classicScenarioPath(kept.config.workload) ?? kept.config.workload;
+  if (!existsSync(original))
+    throw new UsageError(`${original}: the run's scenario no longer exists; run it again from its new place`);
+  if (/\.c[jt]s$/.test(original))
+    throw new UsageError(`${original}: only an ES module can be kept; rewrite it with \`export\`, as .mjs`);
   const source = readFileSync(original, 'utf8');
   return {
     name: 'scenario',
