@@ -49,7 +49,7 @@ it('a scenario that is kept again has only the new finding', async () => {
 });
 
 it('names a finding so that its runs can have a directory', async () => {
-  expect(await findingsIn({ 'issue #12.mjs': kept })).toMatchObject([{ name: 'issue-12' }]);
+  expect(await findingsIn({ 'lost+write.mjs': kept })).toMatchObject([{ name: 'lost-write' }]);
 });
 
 it('lists a subdirectory as not checked', async () => {
