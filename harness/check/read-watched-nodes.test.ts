@@ -55,6 +55,7 @@ it('accepts earlier runs without these files, and reports an invalid line', asyn
   const run = staleRun({ operations: 60 });
   const notes: string[] = [];
   expect(await readWatchedNodes(run, directory, (text) => notes.push(text))).toEqual({
+    directory,
     leaders: [],
     logs: [],
   });
@@ -76,5 +77,5 @@ it('has the lines of a long log around a violation without a counterexample', as
   );
   await writeFile(join(directory, 'nodes/n1/log.txt'), lines.join('\n'));
   const { logs } = await readWatchedNodes(run, directory, () => {});
-  expect(logs[0]?.lines.map(({ text }) => text)).toEqual(lines.slice(96, 103));
+  expect(logs[0]?.lines.map(({ text }) => text)).toEqual(lines.slice(92, 103));
 });

@@ -12,6 +12,7 @@ import {
   maxWholeLines,
   wholeRun,
 } from '../../reports/model/logs/node-logs.ts';
+import { nearerPath } from '../core/nearer-path.ts';
 import type { LeaderLine } from '../facts/leader-claims.ts';
 import { isSample } from '../facts/status-lines.ts';
 import { readExplanation, readMinimized } from '../run-directory/explanation.ts';
@@ -46,6 +47,7 @@ export async function readWatchedNodes(
     const explanation = await readExplanation(directory, warn);
     const minimized = await readMinimized(directory, warn);
     return {
+      directory: nearerPath(directory),
       leaders,
       logs,
       ...(minimized && { minimized }),

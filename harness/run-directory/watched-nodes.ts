@@ -8,6 +8,8 @@ import type { Explanation, Minimized } from './explanation.ts';
 import type { PointOfNoReturn } from './point-of-no-return.ts';
 
 export interface WatchedNodes {
+  /** The run directory from which this was read, relative to the working directory if it is below that. */
+  readonly directory?: string;
   /** In order of time; empty where the nodes were not asked. */
   readonly leaders: readonly LeaderLine[];
   readonly logs: readonly NodeLog[];

@@ -1,8 +1,8 @@
 // Prints the verdict on standard output: short on a terminal, complete elsewhere.
 
-import { relative } from 'node:path';
 import { terminalSummary } from '../../reports/model/verdict/terminal-summary.ts';
 import { verdictText } from '../../reports/model/verdict/verdict-text.ts';
+import { nearerPath } from '../core/nearer-path.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { hasReport } from '../run-directory/result-location.ts';
 import { print } from './runnable-commands.ts';
@@ -31,14 +31,8 @@ export function printVerdict(
           columns: outputWidth(),
           isLatest,
           colours: stdout.hasColors(),
-          ...(directory === undefined ? {} : { directory: nearer(directory) }),
+          ...(directory === undefined ? {} : { directory: nearerPath(directory) }),
         })
       : verdictText(run, directory, isVerbose, isWritten);
   print(text);
-}
-
-/** The path relative to the working directory, unless that would start with `..`. */
-function nearer(path: string): string {
-  const short = relative(process.cwd(), path);
-  return short === '' || short.startsWith('..') ? path : short;
 }

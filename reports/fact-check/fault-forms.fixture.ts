@@ -338,6 +338,6 @@ export const guesses: readonly Form[] = [
       !precedes(write, read) &&
       shown.some((first) => precedes(first, read) && observed(first) === written(write)),
   ),
-  // The common causes of a kind of violation name no node, operation or time.
+  // The other guesses, such as a retry, name no node, operation or time.
   form`${pattern(/(?!no fault)\D+/, () => true)}`(() => true),
 ];

@@ -1,10 +1,12 @@
 // summary.md: the verdict as a CI job summary.
 
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
+import { logLineText } from '../model/cause/evidence-lines.ts';
+import { counterexampleLogs, type NearLog, otherViolationLogs } from '../model/logs/nearest-lines.ts';
 import {
   factLines,
-  incidentParts,
   type Part,
+  problemParts,
   remarkParts,
   repeatedSections,
   verdictParts,
@@ -15,6 +17,7 @@ import { counterexampleTitle, furtherViolations } from '../model/violation/descr
 import { raftParts } from '../model/violation/raft-steps.ts';
 import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
+import { courseParts, evidenceFiles, fixCheck } from './handover.ts';
 import { codeBlock, escapedMarkdown, fittingMarkdown, inCode, verdictIcons } from './markdown-text.ts';
 
 export const markdownReport: Report = {
@@ -25,6 +28,7 @@ export const markdownReport: Report = {
 function summary(run: TestRun): string {
   const { verdict, plan, result } = run;
   const counterexamples = (result.counterexamples ?? []).slice(0, 1);
+  const isInvalid = verdict.conclusion === 'violation';
   // The command comes before parts that may be long, so that it is never cut off.
   return fittingMarkdown([
     `## ${verdictIcons[verdict.conclusion]} ${escapedMarkdown(shortened(verdict.sentence, 2_000))}`,
@@ -34,15 +38,35 @@ function summary(run: TestRun): string {
     ...[...verdictParts(run), ...remarkParts(run)].map(markdownOf),
     ...factLines(run).map(escapedMarkdown),
     ...(plan.command === '' ? [] : [`Repeat: ${inCode(plan.command)}`]),
+    ...(isInvalid ? nextSteps(run) : []),
+    ...(isInvalid ? courseParts(run).map(markdownOf) : []),
     ...raftParts(run).map(markdownOf),
     ...counterexamples.flatMap((each) => [
       `### ${escapedMarkdown(counterexampleTitle(each))}`,
       codeBlock(diagramOf(each, run)),
       ...violationParts(each, run, repeatedSections(each)).map(markdownOf),
+      ...counterexampleLogs(run, each).map(logBlock),
     ]),
     ...furtherViolations(result, counterexamples.length, 'report.html'),
-    ...incidentParts(run).map(markdownOf),
+    ...otherViolationLogs(run).map(logBlock),
+    ...problemParts(run).map(markdownOf),
   ]);
+}
+
+function nextSteps(run: TestRun): readonly string[] {
+  const [command, directory] = [fixCheck(run), run.watched?.directory];
+  return [
+    ...(command === undefined
+      ? []
+      : [`Check a fix (exits with 0 if every run is valid): ${inCode(command)}`]),
+    ...(directory === undefined
+      ? []
+      : [`Files in ${inCode(directory)}: ${evidenceFiles(run).map(inCode).join(', ')}.`]),
+  ];
+}
+
+function logBlock({ title, lines }: NearLog): string {
+  return `**${escapedMarkdown(title)}**\n\n${codeBlock(lines.map(logLineText))}`;
 }
 
 function markdownOf(part: Part): string {

@@ -21,7 +21,7 @@ import { guarded, renderSection, type Section } from './section.ts';
 import { assertionsSection } from './sections/assertions-section.ts';
 import { availability } from './sections/availability-section.ts';
 import { banner } from './sections/banner.ts';
-import { causeLogs, causeSection, stepsSection } from './sections/cause-section.ts';
+import { causeSection, stepsSection } from './sections/cause-section.ts';
 import { consistencySection } from './sections/consistency-section.ts';
 import { environmentSection, reproduceSection } from './sections/environment-section.ts';
 import { faultSchedule } from './sections/fault-table.ts';
@@ -60,7 +60,6 @@ function allSections(view: RunView): readonly Section[] {
     { id: 'properties', title: 'Properties', body: () => propertiesSection(view) },
     { id: 'violation', title: 'Violation', body: () => violation(view) },
     { id: 'raft', title: 'Broken Raft rule', body: () => raftSection(view) },
-    { id: 'cause-logs', title: 'Logs of the minimized run', body: () => causeLogs(view) },
     excusedSection(run.verdict.excused ?? []),
     { id: 'isolation', title: 'Isolation levels', body: () => isolationSection(run.result) },
     {
@@ -132,7 +131,6 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
       'violation',
       'raft',
       'steps',
-      'cause-logs',
       ...violated,
       ...excused,
       ...details.slice(0, 2),

@@ -8,6 +8,7 @@ import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { causeSentence } from '../../model/cause/cause-sentence.ts';
 import { asSentence } from '../../model/violation/describe-violation.ts';
 import { renderAll } from '../../registry.ts';
+import { scriptedRun } from '../../testdata/scripted-run.ts';
 import { staleRun } from '../../testdata/synthetic-run.ts';
 import { htmlReport } from '../html-report.ts';
 
@@ -46,25 +47,18 @@ it('a stored explanation leads the report, in place of a note', async () => {
 });
 
 it('a highlight that suggests a cause is marked as a guess, and replaces the other guesses', async () => {
+  const cut = { f: 'start-partition', evidence: { grudge: { n2: ['n1', 'n3'] } } };
+  const run = await scriptedRun(['n1 write x 1', cut, 'n1 write x 2', 'n2 read x 1']);
   const pageOf = async (isGuess: true | undefined) => {
     const { highlights, ...rest } = JSON.parse(stored);
     const saved = { ...rest, faultNeed: 'No fault is needed.', highlights: [{ ...highlights[0], isGuess }] };
     const explanation = await read(JSON.stringify(saved));
     const watched = { leaders: [], logs: [], ...(explanation && { explanation }) };
-    return String(htmlReport.render({ ...staleRun(), watched })[0]?.content);
+    return String(htmlReport.render({ ...run, watched })[0]?.content);
   };
   const labels = /No fault is needed|Possible cause(?:s| \(a guess\))/g;
   expect((await pageOf(true)).match(labels)).toEqual(['No fault is needed', 'Possible cause (a guess)']);
   expect((await pageOf(undefined)).match(labels)).toEqual(['No fault is needed', 'Possible causes']);
-});
-
-it('shows the logs of a stored explanation as text', async () => {
-  const explanation =
-    await read(`{"format":1,"sentence":"kill db","signature":"down: db","directory":"1","highlights":[],
-"diagrams":[],"gaps":[],"logs":[{"title":"db's log around 2.000 s","lines":["[1.900 s] <waiting>"]}]}`);
-  expect(explanation?.signature).toBe('down: db');
-  const watched = { leaders: [], logs: [], ...(explanation && { explanation }) };
-  expect(htmlReport.render({ ...staleRun(), watched })[0]?.content).toContain('[1.900 s] &lt;waiting&gt;');
 });
 
 it('a damaged explanation is left out, with a warning', async () => {
@@ -98,8 +92,9 @@ describe('a report tells one story', () => {
     expect([same, other].map((page) => page.includes('The rest of this section'))).toEqual([false, true]);
   });
 
-  it('the diagram comes before the logs', () => {
-    expect(minimizedTo('any')).toMatch(/<section id="violation".*<section id="cause-logs".*a line/s);
+  it("the logs of the minimized run, whose terms and leaders differ, stay on that run's page", () => {
+    expect(minimizedTo('any')).toContain('Open the minimized run');
+    expect(minimizedTo('any')).not.toContain('a line');
   });
 
   it('a minimized run leads with the violation that why followed', () => {

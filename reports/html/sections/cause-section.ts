@@ -11,7 +11,6 @@ import {
   functionText,
   helpersText,
   locationText,
-  logLineText,
   otherFunctions,
   ownFrames,
   type StepWithCode,
@@ -40,12 +39,6 @@ ${isOwn ? undefined : html`<p>The rest of this section is about the violation th
 ${faultNeed === undefined ? undefined : html`<p>${prose(shortened(faultNeed, 1_000))}</p>`}${minimized && minimizedLink(minimized, explanation)}
 ${[...exceptionHighlights(explanation), ...distinctHighlights(explanation)].map(({ text, step }) => html`<div class="moment"><p>${prose(asSentence(text))}</p>${ownCode(step)}</div>`)}
 ${gaps.map((gap) => html`<p class="quiet">${prose(gap)}</p>`)}`;
-}
-
-export function causeLogs({ run }: RunView): Html | undefined {
-  const { logs = [] } = run.watched?.explanation ?? run.watched?.minimized?.explanation ?? {};
-  if (logs.length === 0) return undefined;
-  return html`${logs.map(({ title, lines }) => html`<p>${prose(title)}:</p><pre tabindex="0"><bdi>${lines.map(logLineText).join('\n')}</bdi></pre>`)}`;
 }
 
 function minimizedLink({ path, explanation }: Minimized, shown: Explanation): Html {

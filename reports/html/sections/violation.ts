@@ -6,8 +6,8 @@ import type { Operation } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { momentText } from '../../../checkers/time-text.ts';
 import { quotes } from '../../../checkers/wording.ts';
-import { forbiddenLogExcerpts } from '../../model/logs/forbidden-lines.ts';
-import { stallLogs } from '../../model/logs/stall-logs.ts';
+import { counterexampleLogs, type NearLog, otherViolationLogs } from '../../model/logs/nearest-lines.ts';
+import { maxFullViolations } from '../../model/logs/node-logs.ts';
 import { clusterAt } from '../../model/nodes/cluster-state.ts';
 import { invalidKeysWithoutCounterexample } from '../../model/operations/key-verdicts.ts';
 import { isImported } from '../../model/operations/run-facts.ts';
@@ -31,7 +31,6 @@ import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
 
 const maxLines = 80;
-const maxFullViolations = 10;
 const maxOneLineViolations = 50;
 /** A picture with more operations than this is hard to read. */
 const maxDrawnOperations = 60;
@@ -43,7 +42,7 @@ export function violation(view: RunView): Html | undefined {
   const more = counterexamples.slice(maxFullViolations);
   const otherKeys = invalidKeysWithoutCounterexample(view.run.result);
   return html`${guarded(() => firstArticle(first, view))}
-${logExcerpts(view)}
+${otherViolationLogs(view.run).map(logExcerpt)}
 ${others.length === 0 ? undefined : html`<h3 class="further">${plural(counterexamples.length - 1, 'more violation')}</h3>`}
 ${others.map((each) => guarded(() => html`<article class="violation folded">${folded(inOneLine(each), explanation(each, view))}</article>`))}
 ${
@@ -59,10 +58,7 @@ ${otherKeys > 0 ? html`<p>${plural(otherKeys, 'more key')} ${otherKeys === 1 ? '
 function withoutCounterexample(view: RunView): Html | undefined {
   const { result, verdict } = view.run;
   if (result.validity !== 'invalid') return undefined;
-  const logs = [
-    ...logExcerpts(view),
-    ...stallLogs(result).map(({ node, lines }) => logExcerpt(`Last log lines of ${node}`, lines)),
-  ];
+  const logs = otherViolationLogs(view.run).map(logExcerpt);
   const isInBanner = quotes(verdict.sentence, result.summary);
   if (isInBanner && logs.length === 0) return undefined;
   return html`${isInBanner ? undefined : html`<p>${prose(asSentence(shortened(result.summary, 2_000)))}</p>`}${logs}`;
@@ -72,11 +68,7 @@ function inOneLine(counterexample: Counterexample): Html {
   return html`<strong>${prose(counterexampleTitle(counterexample))}</strong>: ${prose(shortened(withoutShape(counterexample), 500))}`;
 }
 
-function logExcerpts({ run }: RunView): Html[] {
-  return forbiddenLogExcerpts(run.result).map(({ place, lines }) => logExcerpt(`Log of ${place}`, lines));
-}
-
-function logExcerpt(title: string, lines: readonly string[]): Html {
+function logExcerpt({ title, lines }: NearLog): Html {
   return html`<h3>${prose(title)}</h3>
 <pre tabindex="0"><bdi>${lines.map((line) => shortened(line, 500)).join('\n')}</bdi></pre>`;
 }
@@ -114,6 +106,7 @@ ${lists('faults')}
 ${isFirst ? guarded(() => cluster(counterexample, view)) : undefined}
 ${lists('nodes')}
 ${causes.length === 0 ? undefined : html`<div class="guesses">${causes}</div>`}
+${guarded(() => html`${counterexampleLogs(view.run, counterexample).map(logExcerpt)}`)}
 ${folded(
   'The operations as text',
   html`${lists('observed', 'mentioned')}${isOpen ? undefined : lists('details')}

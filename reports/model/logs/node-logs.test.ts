@@ -120,6 +120,8 @@ describe('the parts of a log', () => {
       parts.offer(line);
     const { lines, leftOut } = parts.end();
     expect(lines.map(({ text }) => text.replace(/^2026\S+ /, ''))).toEqual([
+      'a',
+      'b',
       'c',
       'd',
       'e',
@@ -135,8 +137,15 @@ describe('the parts of a log', () => {
       clock: [],
       beganMs: began,
     });
-    for (const at of [1, 2, 3, 4]) parts.offer(`${stamp(at)} ${at}`);
-    expect(parts.end().lines.map(({ time }) => time / second)).toEqual([3, 4]);
+    for (const at of [1, 2, 3, 4, 5, 6, 7, 8]) parts.offer(`${stamp(at)} ${at}`);
+    expect(parts.end().lines.map(({ time }) => time / second)).toEqual([3, 4, 5, 6, 7, 8]);
+  });
+
+  it('have the last earlier lines for each window, also for one in which the node wrote nothing', () => {
+    const windows = [10, 20, 30].map((at) => ({ from: at * second, to: (at + 2) * second, linesBefore: 1 }));
+    const parts = new LogParts({ windows, clock: [], beganMs: began });
+    for (const at of [11, 15, 16, 25, 26, 31, 40]) parts.offer(`${stamp(at)} ${at}`);
+    expect(parts.end().lines.map(({ time }) => time / second)).toEqual([11, 16, 26, 31]);
   });
 
   it('have lines without a time, by their arrival', () => {

@@ -11,6 +11,10 @@ import { certainAt } from '../violation/wrong-answers.ts';
 import { type Aligned, aligned, type ClockSample, stampOf } from './log-times.ts';
 
 export const shownViolations = 3;
+/** A page explains this many counterexamples in full. */
+export const maxFullViolations = 10;
+/** A violation shows this many earlier lines of each of its nodes. */
+export const linesBeforeViolation = 6;
 /** The time shown before the first operation of a violation and after its last, in nanoseconds. */
 export const aroundViolation = 2e9;
 /** For a long violation, only this many nanoseconds before it became certain are shown. */
@@ -19,7 +23,6 @@ const maxLinesPerNode = 150;
 /** The nodes share this many lines for the logs that a report has in full. */
 export const maxWholeLines = 1_500;
 export const wholeRun: LogWindow = { from: -Infinity, to: Infinity };
-const contextLines = 2;
 const maxLineLength = 2_000;
 /** A line without a time that arrives so soon after one with a time continues it, such as a stack trace. */
 const continuationNanos = 1e9;
@@ -47,6 +50,8 @@ export function logWindows(run: TestRun): LogWindow[] {
     const { time } = incidentOf(history, counterexample);
     return time === certain ? [proof] : [windowAround(time), proof];
   });
+  for (const later of result.counterexamples?.slice(1, maxFullViolations) ?? [])
+    windows.push(windowAround(incidentOf(history, later).time));
   const missed = missedRecovery(history);
   // The cause of a stall is usually logged near the heal. Later lines tend to repeat, and the verdict quotes the last ones.
   if (missed !== undefined)
@@ -106,6 +111,8 @@ export class LogParts {
   readonly #beganMs: number;
   readonly #maxLines: number;
   readonly #kept: LogLine[] = [];
+  /** The window that the last line was in or before, and the last lines before it. */
+  #next: LogWindow | undefined;
   #before: LogLine[] = [];
   #latest: (Aligned & { readonly hasArrived?: true }) | undefined;
   #leftOut = 0;
@@ -148,9 +155,20 @@ export class LogParts {
     const { time } = aligned;
     const line = { ...aligned, text: text.slice(0, maxLineLength) };
     const next = this.#windows.find(({ to }) => time <= to);
+    if (next !== this.#next) this.#keepLinesBefore();
+    this.#next = next;
     if (next === undefined) return;
-    if (time >= next.from) this.#keep(line);
-    else this.#before = [...this.#before, line].slice(-(next.linesBefore ?? contextLines));
+    if (time < next.from) {
+      this.#before = [...this.#before, line].slice(-(next.linesBefore ?? linesBeforeViolation));
+      return;
+    }
+    this.#keepLinesBefore();
+    this.#keep(line);
+  }
+
+  /** They are the nearest lines if the node wrote nothing in the window. */
+  #keepLinesBefore(): void {
+    this.#kept.push(...this.#before.splice(0));
   }
 
   #keep(line: LogLine): void {
@@ -159,9 +177,7 @@ export class LogParts {
       this.#replaceFarthest(line);
       return;
     }
-    const next = this.#windows.find(({ to }) => line.time <= to);
-    this.#kept.push(...this.#before.filter(({ time }) => next === undefined || time < next.from), line);
-    this.#before = [];
+    this.#kept.push(line);
   }
 
   #replaceFarthest(line: LogLine): void {
@@ -180,10 +196,7 @@ export class LogParts {
     return this.#leftOut > 0;
   }
 
-  /** If the node wrote nothing in any window, returns the last lines before the last window. */
   end(): { readonly lines: readonly LogLine[]; readonly leftOut: number } {
-    const last = this.#windows.at(-1);
-    const before = this.#before.filter(({ time }) => last !== undefined && time < last.from);
-    return { lines: this.#kept.length === 0 ? before : this.#kept, leftOut: this.#leftOut };
+    return { lines: [...this.#kept, ...this.#before], leftOut: this.#leftOut };
   }
 }

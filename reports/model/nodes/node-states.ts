@@ -41,7 +41,7 @@ const maxFaults = 4;
 /** A node counts as a new leader for this long. */
 const newLeaderNanos = 1e9;
 /** Leaders are polled twice a second, so a claim can be recorded this much later than it was made. */
-export const maxPollDelayNanos = 0.6e9;
+const maxPollDelayNanos = 0.6e9;
 
 export function nodeStates(run: TestRun, counterexample: Counterexample): NodeStates {
   const { history, plan } = run;

@@ -16,9 +16,9 @@ interface Step {
   readonly count: number;
 }
 
-/** One line for each. Of the calls that a line makes in a row, it has the last. A counterexample shows the steps that matter itself. */
-export function scenarioSteps({ plan, history, result }: TestRun, maxLines: number): readonly string[] {
-  if (plan.scenario === undefined || (result.counterexamples ?? []).length > 0) return [];
+/** One line for each. Of the calls that a line makes in a row, it has the last. */
+export function scenarioSteps({ plan, history }: TestRun, maxLines: number): readonly string[] {
+  if (plan.scenario === undefined) return [];
   const steps: Step[] = [];
   for (const invocation of history) {
     const place = invocation.ext?.[stepField];

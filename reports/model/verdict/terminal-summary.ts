@@ -62,7 +62,6 @@ export function terminalSummary(
   const style = colours ? (['bold', colorOf[verdict.conclusion]] as const) : undefined;
   return [
     ...fittingDiagram(run, columns),
-    ...scenarioSteps(run, maxDiagramLines).map((line) => `  ${shortened(line, columns - 2)}`),
     ...headline.map((line) => (style === undefined ? line : styleText([...style], line, skipStreamCheck))),
     ...rivalWriters(run).flatMap(wrap),
     ...(checked === undefined ? [] : [extentLine(run), raftLine(run) ?? []].flat().flatMap(wrap)),
@@ -83,9 +82,11 @@ export function terminalSummary(
 /** The caller has already decided whether to use colors. */
 const skipStreamCheck = { validateStream: false } as const;
 
+/** Without a counterexample, a scenario's steps take its place. */
 function fittingDiagram(run: TestRun, columns: number): string[] {
   const [counterexample] = run.result.counterexamples ?? [];
-  if (counterexample === undefined) return [];
+  if (counterexample === undefined)
+    return scenarioSteps(run, maxDiagramLines).map((line) => `  ${shortened(line, columns - 2)}`);
   const fitting = [false, true]
     .map((isMinimal) => diagramOf(counterexample, run, isMinimal).map((line) => `  ${line}`))
     .find((lines) => lines.length <= maxDiagramLines && lines.every((line) => line.length <= columns));

@@ -81,20 +81,27 @@ export function repeatedSections({ evidence, because }: Counterexample): Violati
   return evidence === undefined && because.length > 0 ? ['mentioned', 'details'] : [];
 }
 
-/** Problems, notes and log lines that must never appear. */
+/** Log lines that must never appear, the last ones of a stall, problems and notes. */
 export function incidentParts(run: TestRun): Part[] {
-  const { problems, result, verdict } = run;
-  const { sentence } = verdict;
-  const unquoted = problems.filter(
-    ({ stage, message }) =>
-      !['environment up', 'system up', 'environment'].includes(stage) || !quotes(sentence, message),
-  );
+  const { result } = run;
   return [
     ...forbiddenLogExcerpts(result).flatMap(({ place, lines }) => excerptOf(safeLine(place), lines)),
     ...list(
       'Last log lines',
       stallLogs(result).map(({ node, lines }) => `on ${node}: ${lines.at(-1)}`),
     ),
+    ...problemParts(run),
+  ];
+}
+
+/** The harness's problems, and the notes. */
+export function problemParts(run: TestRun): Part[] {
+  const { problems, verdict } = run;
+  const unquoted = problems.filter(
+    ({ stage, message }) =>
+      !['environment up', 'system up', 'environment'].includes(stage) || !quotes(verdict.sentence, message),
+  );
+  return [
     ...list(
       'Harness problems',
       unquoted.map(

@@ -56,7 +56,8 @@ export function verdictText(
         (part) => ['', ...plainLines([part])],
       ),
     () => raftAdviceParagraph(run),
-    () => stepLines(run),
+    // A counterexample shows the steps that matter.
+    () => (first === undefined ? stepLines(run) : []),
     () => ['', ...factLines(run)],
     () => ['', ...nextLines(run, directory, hasReport)],
   ]);

@@ -7,9 +7,9 @@ import { faultDescriptions } from '../../../harness/nemesis/registry.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { markdownReport } from '../../files/markdown.ts';
 import { htmlReport } from '../../html/html-report.ts';
-import { kill, scriptedRun, start } from '../../testdata/scripted-run.ts';
+import { kill, scriptedRun } from '../../testdata/scripted-run.ts';
 import { ms, second } from '../../testdata/synthetic-ops.ts';
-import { runOf, staleRun } from '../../testdata/synthetic-run.ts';
+import { runOf } from '../../testdata/synthetic-run.ts';
 import { explanationText, verdictText } from '../verdict/verdict-text.ts';
 import { violationSections } from './describe-violation.ts';
 import { withoutRestart } from './hypotheses.ts';
@@ -69,22 +69,32 @@ function guesses(ops: NewOp[], over: Partial<Counterexample> = {}): string {
   return hypotheses(run, found).join('\n');
 }
 
+const cutOff = nemesis('start-partition', 9 * second, {
+  grudge: { n2: ['n1', 'n3', 'n4', 'n5'] },
+  links: {},
+});
+
 describe('hypotheses', () => {
-  it.each([
-    ['stale-read', 'from stale state'],
-    ['lost-write', 'acknowledged before a majority'],
-    ['never-written', 'another key'],
-    ['failed-took-effect', 'must be recorded as unknown'],
-    ['reads-backwards', 'A lagging node'],
-    ['double-cas', 'were not atomic'],
-    ['impossible-count', 'applied twice'],
-  ] as const)('for a %s include its common causes', (shape, words) => {
-    expect(guesses([], { shape })).toContain(words);
+  it.each(['stale-read', 'lost-write', 'never-written', 'reads-backwards', 'double-cas', 'cycle'] as const)(
+    'do not follow from the shape %s alone',
+    (shape) => {
+      expect(guesses(nemesis('kill', second, { targets: ['n4'] }), { shape })).toBe('');
+    },
+  );
+
+  it('blame the recorded outcome if a failed call took effect', () => {
+    expect(guesses([], { shape: 'failed-took-effect' })).toContain('must be recorded as unknown');
+  });
+
+  it.each(['raft', 'invariants'])('give way to a violation that the check of %s found', (check) => {
+    const { run, found } = stale(cutOff);
+    const result = { ...run.result, parts: { [check]: { validity: 'invalid', summary: 's' } } } as const;
+    expect(hypotheses(run, found).join()).toContain('may have answered from its own state');
+    expect(hypotheses({ ...run, result }, found).join()).not.toContain('may have');
   });
 
   it('include faults of the node that answered, even if they ended shortly before', () => {
-    const cut = { grudge: { n2: ['n1', 'n3', 'n4', 'n5'] }, links: {} };
-    expect(guesses(nemesis('start-partition', 9 * second, cut))).toContain(
+    expect(guesses(cutOff)).toContain(
       'n2 answered operation 3 while it was cut off from the majority (partition).',
     );
     const paused = { nodes: { n2: { status: 'applied', was: 'running', now: 'paused' } } };
@@ -108,13 +118,7 @@ describe('hypotheses', () => {
         'n3 may have acknowledged the write before it was replicated or written to disk.',
       ],
     ],
-    [
-      { struckAtEnd: true },
-      [
-        'The write was acknowledged before a majority had it.',
-        'A node without the write became leader, or an old copy of the data was restored.',
-      ],
-    ],
+    [{ struckAtEnd: true }, []],
   ])(
     'blame a kill that was confirmed after the answer only if it may have struck before: %o',
     (timing, lines) => {
@@ -195,31 +199,8 @@ describe('hypotheses', () => {
     }
   });
 
-  it('leave out restarts and leaders if the run had none', () => {
-    const backwards = { shape: 'reads-backwards' } as const;
-    expect(guesses(nemesis('kill', second, { targets: ['n4'] }), backwards)).toContain('a node restarted');
-    expect(guesses([], backwards)).not.toContain('restarted');
-    const { run, found } = stale([]);
-    const withLeaders = (...claims: readonly object[]): string => {
-      const leaders = [{}, ...claims].map((claim) => ({ time: 0, wallMs: 0, ...claim }));
-      return hypotheses({ ...run, watched: { leaders, logs: [] } }, found).join();
-    };
-    expect(withLeaders({ node: 'n1', term: 1 })).toContain('leadership');
-    expect(withLeaders()).not.toMatch(/leader|follower/);
-  });
-
-  it('blame a new leader for a lost write only if there was one', () => {
-    const { run, found } = stale([], { shape: 'lost-write' });
-    const ledBy = (...nodes: readonly string[]): string => {
-      const leaders = nodes.map((node) => ({ time: 0, wallMs: 0, node, term: 1 }));
-      return hypotheses({ ...run, watched: { leaders, logs: [] } }, found).join();
-    };
-    expect(ledBy('n1', 'n2')).toContain('A node without the write became leader');
-    expect(ledBy('n1', 'n1')).not.toContain('became leader');
-  });
-
   it('are marked as guesses in every report, and are not part of the verdict text', () => {
-    const run = staleRun({ operations: 60 });
+    const { run } = stale(cutOff);
     const [summary] = markdownReport.render(run);
     const [page] = htmlReport.render(run);
     const title = 'Possible causes (guesses, not tested)';
@@ -263,10 +244,20 @@ it('blames no majority, follower or leader in a system of one node', () => {
   for (const shape of ['lost-write', 'stale-read', 'lost-element'] as const) {
     const { run, found } = stale(nemesis('kill', 1, { targets: ['n1'] }), { shape });
     const single = { ...run, plan: { ...run.plan, nodes: ['n1'] } };
-    expect(hypotheses(run, found).join()).toMatch(/majority|follower|leader/);
     expect(hypotheses(single, found).join()).toContain('before it was on disk');
     expect(hypotheses(single, found).join()).not.toMatch(/majority|follower|leader/);
   }
+});
+
+it('blames the disk of a single node only after a restart that concerns the write', () => {
+  const causesAfter = (ops: NewOp[]): string => {
+    const { run, found } = stale(ops, { shape: 'lost-write' });
+    return hypotheses({ ...run, plan: { ...run.plan, nodes: ['n1'] } }, found).join();
+  };
+  const killed = nemesis('kill', 1, { targets: ['n1'] });
+  expect(causesAfter(killed)).toContain('on disk');
+  expect(causesAfter([...killed, ...nemesis('start', second, { targets: ['n1'] })])).not.toContain('on disk');
+  expect(causesAfter(nemesis('pause', 1, { targets: ['n1'] }))).not.toContain('on disk');
 });
 
 it('suspects unconnected copies only if every partition found its links unused', () => {
@@ -311,12 +302,12 @@ describe('a missed write after kills', () => {
     return hypotheses({ ...run, history, plan: { ...run.plan, nodes: ['n1', 'n2', 'n3'] } }, found).join(' ');
   }
 
-  it('is not put down to stale state if every node has restarted since', () => {
+  it('is put down to the disk only if every node has restarted since', () => {
     expect(guessesAfter(15, ['n1', 'n2', 'n3'])).toMatch(
       /\. The write was acknowledged before it was on disk[^.]*\.$/,
     );
-    expect(guessesAfter(15, ['n1', 'n3'])).toContain('stale state');
-    expect(guessesAfter(1, ['n1', 'n2', 'n3'])).toContain('stale state');
+    expect(guessesAfter(15, ['n1', 'n3'])).not.toContain('on disk');
+    expect(guessesAfter(1, ['n1', 'n2', 'n3'])).not.toContain('on disk');
   });
 
   it('is not put down to the disk if a later read found it', () => {
@@ -324,29 +315,11 @@ describe('a missed write after kills', () => {
       /\. A node answered after the restart[^.]*\.$/,
     );
   });
-
-  it('is not put down to a restart that was over before the write', () => {
-    expect(guessesAfter(15, ['n3'], { shape: 'lost-write' })).toContain('on disk');
-    expect(guessesAfter(1, ['n3'], { shape: 'lost-write' })).not.toContain('on disk');
-  });
 });
 
 it('blames no restart on a fault that hits only links, or pauses a process', () => {
   const faults = faultDescriptions.filter((fault) => hitsOnlyLinks(fault) || fault.effect === 'pauses');
   expect(withoutRestart).toEqual(expect.arrayContaining(faults.map(({ band }) => band.name)));
-});
-
-it('blames a snapshot for a lost delete only if no plain write was lost', async () => {
-  const guessesWith = async (...others: string[]): Promise<string> => {
-    const lost = ['n1 write x 1', 'n1 delete x', kill('n1'), start('n1'), 'n1 read x 1', 'n1 read x 1'];
-    const run = await scriptedRun([...lost, 'n1 cas x [1,5]', ...others]);
-    const found = run.result.counterexamples?.find(({ key }) => key === 'x');
-    return JSON.stringify(found && violationSections(found, run));
-  };
-  expect(await guessesWith()).toContain('merged a snapshot');
-  const guesses = await guessesWith('n1 write y 1', 'n1 write y 2', 'n1 read y 1', 'n1 cas y [1,5]');
-  expect(guesses).toContain('Faults from the delete on');
-  expect(guesses).not.toContain('snapshot');
 });
 
 it('a call that was applied twice has a retry as its only cause', async () => {

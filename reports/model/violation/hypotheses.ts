@@ -1,4 +1,5 @@
-// Guesses the possible causes of a counterexample from its shape and from the state of its nodes. Every report marks them as guesses.
+// Guesses the possible causes of a counterexample. Each guess rests on something in the run, such as a fault on the node that answered.
+// A shape alone gets none: its typical cause is often wrong, and sends the reader to the wrong code.
 
 import { isGoneAfterWrite } from '../../../checkers/consistency/lasting-loss.ts';
 import { asSuspectedLoss } from '../../../checkers/consistency/missing-data.ts';
@@ -7,21 +8,20 @@ import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../../checkers/faults/node-faults.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../../checkers/known-violations.ts';
-import {
-  isLostPlainWrite,
-  missedChange,
-  missesDelete,
-} from '../../../checkers/linearizability/explain/deleted-key.ts';
+import { missedChange } from '../../../checkers/linearizability/explain/deleted-key.ts';
 import { operationRef } from '../../../checkers/operation-reference.ts';
 import { slowDiskFaults } from '../../../harness/facts/disk-faults.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
+import { raftCheck } from '../../../harness/verdict/names.ts';
 import { faultActions } from '../faults/fault-history.ts';
 import { leaderBases } from '../nodes/leader-bases.ts';
-import { type FaultAtOperation, maxPollDelayNanos, type NodeStates } from '../nodes/node-states.ts';
+import { type FaultAtOperation, type NodeStates } from '../nodes/node-states.ts';
 import { isImported } from '../operations/run-facts.ts';
 import { openWriters } from './open-writers.ts';
 import { unconnectedNodes } from './unconnected-nodes.ts';
 import { certainAt } from './wrong-answers.ts';
+
+const innerChecks = [raftCheck, 'invariants'];
 
 /** One sentence for each cause, the most likely first. */
 export function hypotheses(run: TestRun, violation: Counterexample, states: NodeStates): string[] {
@@ -31,6 +31,8 @@ export function hypotheses(run: TestRun, violation: Counterexample, states: Node
   const explanation = run.watched?.explanation ?? run.watched?.minimized?.explanation;
   // A guess from the system calls is better than one from the history.
   if (explanation?.highlights.some(({ isGuess }) => isGuess)) return [];
+  // A broken rule or invariant is evidence of a cause, which a guess could only contradict.
+  if (innerChecks.some((check) => run.result.parts?.[check]?.validity === 'invalid')) return [];
   // `why` says itself whether a fault is needed.
   return [...causesOf(run, counterexample, states), ...(explanation ? [] : noFault(run, counterexample))];
 }
@@ -38,32 +40,14 @@ export function hypotheses(run: TestRun, violation: Counterexample, states: Node
 const retryCause =
   'The client or a node sent the call again when no response came, and the store did not deduplicate it.';
 
+const wrongOutcomeCause =
+  'The operation was reported as failed although its request had been sent. Such an error must be recorded as unknown.';
+
 function causesOf(run: TestRun, counterexample: Counterexample, states: NodeStates): readonly string[] {
   const { shape, repeated } = counterexample;
   if (shape === 'applied-twice') return [retryCause];
-  const causes = [...causesOfReturn(run, counterexample, states), ...guesses(run, counterexample, states)];
-  const mayBeRetry = repeated !== undefined && !retryShapes.includes(shape);
-  return mayBeRetry ? [...causes, retryCause] : causes;
-}
-
-/** The shapes whose typical cause is a retry anyway. */
-const retryShapes: readonly ViolationShape[] = ['appended-twice', 'taken-twice', 'failed-cas'];
-
-/** A node that is cut off may just not have heard of the delete, and a store that loses plain writes needs no other cause. */
-function causesOfReturn(
-  run: TestRun,
-  counterexample: Counterexample,
-  { faults }: NodeStates,
-): readonly string[] {
-  const isCutOff = faults.some(
-    ({ operation, fault }) => operation.id === counterexample.culprit && fault.kind === 'cut-off',
-  );
-  const losesWrites = (run.result.counterexamples ?? []).some(isLostPlainWrite);
-  if (!missesDelete(counterexample) || isCutOff || losesWrites || !mayHave('fault', run, counterexample))
-    return [];
-  return [
-    'A node may have merged a snapshot into its state instead of replacing that state, or dropped a tombstone too early.',
-  ];
+  if (shape === 'failed-took-effect') return [wrongOutcomeCause];
+  return [...guesses(run, counterexample, states), ...(repeated === undefined ? [] : [retryCause])];
 }
 
 function guesses(run: TestRun, counterexample: Counterexample, states: NodeStates): readonly string[] {
@@ -76,13 +60,11 @@ function guesses(run: TestRun, counterexample: Counterexample, states: NodeState
   if (run.plan.nodes.length === 1 && !isImported(run)) return causesOnSingleNode(run, counterexample);
   if (isMissing(counterexample) && wereAllKilled(run, counterexample))
     return [causeAfterRestart(counterexample)];
-  const specific = [
+  return [
+    ...earlyAnswer(run, counterexample, states),
     ...missingWriteBack(run, counterexample),
     ...causesOnNodes(counterexample, states, run.plan),
   ];
-  const early = earlyAnswer(run, counterexample, states);
-  const isExplained = specific.length > 0 || (early.length > 0 && staleShapes.includes(counterexample.shape));
-  return [...early, ...(isExplained ? specific : commonCauses(counterexample, run))];
 }
 
 function earlyAnswer(
@@ -100,24 +82,9 @@ function earlyAnswer(
     : [];
 }
 
-/** The shapes whose typical causes assume replicas or a leader. */
-const replicationShapes: readonly ViolationShape[] = [
-  'stale-read',
-  'lost-write',
-  'reads-backwards',
-  'double-cas',
-  'taken-twice',
-  'out-of-order',
-  'lost-element',
-  'reads-disagree',
-  'two-holders',
-  'token-went-back',
-];
-
 function causesOnSingleNode(run: TestRun, counterexample: Counterexample): readonly string[] {
-  if (isMissing(counterexample) && mayHave('restart', run, counterexample))
-    return [causeAfterRestart(counterexample)];
-  return replicationShapes.includes(counterexample.shape) ? [] : commonCauses(counterexample, run);
+  const isExplained = isMissing(counterexample) && mayHave('restart', run, counterexample);
+  return isExplained ? [causeAfterRestart(counterexample)] : [];
 }
 
 function isMissing({ shape }: Counterexample): boolean {
@@ -156,7 +123,7 @@ function noFault(run: TestRun, counterexample: Counterexample): string[] {
 }
 
 /** What must have been in a run for a guess to make sense. */
-type Premise = 'fault' | 'restart' | 'leader' | 'failover';
+type Premise = 'fault' | 'restart';
 
 /** Listed by name, because loading the nemesis for their traits would slow down the start of every check. */
 export const withoutRestart = [
@@ -180,18 +147,9 @@ export const withoutRestart = [
   'group left',
 ];
 
-/** False only if the run rules it out. Imported histories record neither faults nor leaders. */
+/** False only if the run rules it out. Imported histories record no faults. */
 function mayHave(premise: Premise, run: TestRun, counterexample: Counterexample): boolean {
   if (isImported(run)) return true;
-  if (premise === 'failover' && run.plan.hasFixedPrimary) return false;
-  if (premise === 'leader' || premise === 'failover') {
-    const lines = run.watched?.leaders ?? [];
-    const until = certainAt(run.history, counterexample) + maxPollDelayNanos;
-    const leaderships = new Set(
-      lines.flatMap(({ node, term, time }) => (term === undefined || time > until ? [] : `${node} ${term}`)),
-    );
-    return lines.length === 0 || leaderships.size > (premise === 'leader' ? 0 : 1);
-  }
   const time = certainAt(run.history, counterexample);
   // An injection that failed may still have had an effect.
   const begun = faultActions(run.history, run.plan.faults).filter(
@@ -266,99 +224,10 @@ function causeOfStaleness({ fault: { node, kind }, timing }: FaultAtOperation): 
   return hasRestarted ? `${node} may have answered after its restart before it had caught up.` : undefined;
 }
 
-/** Anomalies in which a transaction overwrote or missed what another one did concurrently. */
-const missedConflict = /^G(?:-single|2|-nonadjacent)(?!.*(?:realtime|process))/;
-
-function commonCauses(counterexample: Counterexample, run: TestRun): readonly string[] {
-  const { shape, evidence } = counterexample;
-  if (evidence?.kind === 'cycle' && !missedConflict.test(evidence.anomaly)) return [];
-  if (evidence !== undefined && shape === 'reads-disagree')
-    return ['An update did not reach all nodes, or they merged concurrent updates differently.'];
-  const causes = shape === 'lost-write' ? causesOfLost(missedChange(counterexample)) : typicalCauses[shape];
-  return [causes].flat().flatMap((cause) => {
-    if (typeof cause === 'string') return [cause];
-    return mayHave(cause.needs, run, counterexample) ? [cause.text] : (cause.otherwise ?? []);
-  });
-}
-
-/** `otherwise` replaces `text` in a run that rules out the premise. */
-type Cause = string | { readonly needs: Premise; readonly text: string; readonly otherwise?: string };
-
-function causesOfLost(change: string): readonly Cause[] {
-  return [
-    {
-      needs: 'restart',
-      text: `The ${change} was acknowledged before a majority had it on disk, and was lost with the nodes that had it.`,
-      otherwise: `The ${change} was acknowledged before a majority had it.`,
-    },
-    {
-      needs: 'failover',
-      text: `A node without the ${change} became leader, or an old copy of the data was restored.`,
-      otherwise: `An older value replaced the ${change}.`,
-    },
-  ];
-}
-
-/** Typical causes of the other shapes. */
-const typicalCauses: Readonly<Record<Exclude<ViolationShape, 'lost-write'>, Cause | readonly Cause[]>> = {
-  'stale-read': {
-    needs: 'leader',
-    text: 'A follower served the read from stale state, or a leader served it without confirming its leadership.',
-    otherwise: 'A node served the read from stale state.',
-  },
-  'never-written':
-    'The response belongs to another key or request (mixed-up responses on a connection, a reused buffer), or a client outside this history wrote the value.',
-  'failed-took-effect':
-    'The operation was reported as failed although its request had been sent. Such an error must be recorded as unknown.',
-  'reads-backwards': [
-    'A lagging node served the second read.',
-    {
-      needs: 'restart',
-      text: 'The state itself went backwards: a node restarted without data that it had already returned.',
-    },
-  ],
-  'double-cas': {
-    needs: 'leader',
-    text: 'The comparison and the write were not atomic, or two leaders accepted one cas each.',
-    otherwise: 'The comparison and the write were not atomic.',
-  },
-  'failed-cas': 'The comparison used stale state, or the cas took effect and the response came from a retry.',
-  'taken-twice': {
-    needs: 'leader',
-    text: 'The operation was retried after its response was lost, or two leaders executed one each.',
-    otherwise: 'The operation was retried after its response was lost, or two nodes executed one each.',
-  },
-  'out-of-order': 'Different nodes received the elements in different orders.',
-  'wrongly-empty': 'The response came from stale state.',
-  'lost-element': {
-    needs: 'restart',
-    text: 'The element was acknowledged before a majority had it on disk, and was lost.',
-    otherwise:
-      'A concurrent update overwrote the element, or it was acknowledged before it had reached the other nodes.',
-  },
-  'resurrected-element': 'A retry added the element again after its removal, or the removal was lost.',
-  'reads-disagree': 'The reads were served by nodes that applied the operations in different orders.',
-  'impossible-count': 'An addition was lost, or applied twice because a retry was not deduplicated.',
-  'wrong-total':
-    'A transfer was not atomic, two transfers read the same balance, or the read combined two states.',
-  'two-holders':
-    'The lock was reassigned because its holder seemed dead, or by a leader that did not know about the holder.',
-  'released-by-another': 'The lock had been reassigned without notifying its holder.',
-  'stale-write': 'The fencing token was not checked atomically with the write.',
-  'token-went-back': 'The token counter was lost with a leader, or each node has its own.',
-  'lost-append': 'Two appends were based on the same state, and the later one overwrote the earlier.',
-  'appended-twice':
-    'The operation was retried after its response was lost, and the retry was not deduplicated.',
-  'applied-twice': retryCause,
-  'torn-read': 'The read combined two states while a change was in progress.',
-  cycle: 'The transactions read from different snapshots, and the conflict between them was not detected.',
-  other: [],
-};
-
 /** A read returned the value of a write that was still in progress during the next read, which did not see it. */
 function missingWriteBack(run: TestRun, counterexample: Counterexample): string[] {
-  // Only stores without a leader write back, and their traffic may seem to have a center too.
-  if (leaderBases(run).some((basis) => basis !== 'traffic')) return [];
+  // Only stores without a leader write back, and their traffic may seem to have a center too. A file does not say whether it had one.
+  if (isImported(run) || leaderBases(run).some((basis) => basis !== 'traffic')) return [];
   const last = counterexample.operations.find(({ id }) => id === counterexample.culprit);
   if (last === undefined || last.call.f !== 'read') return [];
   const seen = openWriters(counterexample, run.history).find(

@@ -89,7 +89,7 @@ it('shows a loss at its acknowledgment, and nothing of an earlier stale read', a
   expect(violation(new RunView(run))?.markup.replaceAll(/<[^>]*>/g, '')).toMatch(
     /The cluster at 8\.001\ss, when n3 acknowledged the write.*n2 was down/s,
   );
-  expect(logWindows(run)[0]).toMatchObject({ from: 6.001e9, to: 10.001e9 });
+  expect(logWindows(run)).toContainEqual(expect.objectContaining({ from: 6.001e9, to: 10.001e9 }));
 });
 
 it('counts the ended faults that it does not list', async () => {

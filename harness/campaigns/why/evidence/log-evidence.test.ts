@@ -4,15 +4,7 @@ import { cluster } from '../../../../checkers/raft/cluster.fixture.ts';
 import { runOf } from '../../../../reports/testdata/synthetic-run.ts';
 import { noEvidence } from '../../../run-directory/explanation.ts';
 import { raftEvidenceOf } from '../../../run-directory/raft/raft-evidence.ts';
-import { withLogEvidence, withoutRepeats } from './log-evidence.ts';
-
-it('shows a rare line from before a retry loop', () => {
-  const lines = ['retry 1', 'giving up on 7', 'retry 2, 3', 'retry 4'].map((text) => ({ text }));
-  expect(withoutRepeats(lines)).toEqual([
-    { text: 'giving up on 7' },
-    { text: 'retry 4 (similar lines omitted)' },
-  ]);
-});
+import { withLogEvidence } from './log-evidence.ts';
 
 it('shows the messages of the Raft breach that is followed, in place of logs', async () => {
   const nodes = cluster();

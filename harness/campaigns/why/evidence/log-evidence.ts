@@ -3,6 +3,12 @@
 import { exceptionText, mostTellingFirst } from '../../../../checkers/excused-event.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { momentText } from '../../../../checkers/time-text.ts';
+import {
+  linesAround,
+  logBeforeCrash,
+  maxNanosAfter,
+  timedLine,
+} from '../../../../reports/model/logs/nearest-lines.ts';
 import { aroundViolation } from '../../../../reports/model/logs/node-logs.ts';
 import { actionsCitedBy } from '../../../../reports/model/violation/cited-actions.ts';
 import { readLogs } from '../../../check/read-watched-nodes.ts';
@@ -19,10 +25,7 @@ import { raftMessages } from './raft-messages.ts';
 
 const maxNodes = 5;
 const maxExceptions = 2;
-const linesBefore = 6;
 const searchedLines = 500;
-const linesAfter = 3;
-const maxNanosAfter = 1_000 * nanosPerMs;
 /** Older lines are not from around the violation. */
 const maxNanosNear = 30_000 * nanosPerMs;
 
@@ -41,8 +44,11 @@ export async function withLogEvidence(
   const hasSteps =
     exit === undefined && known.highlights.length > 0 && known.diagrams.some(({ steps }) => steps.length > 0);
   if (hasSteps || showsOwnCode(known)) return known;
-  const logs = exit === undefined ? await logsAround(run, violation, directory) : [logBefore(exit)];
-  return { ...known, logs: logs.filter(({ lines }) => lines.length > 0) };
+  const logs = exit === undefined ? await logsAround(run, violation, directory) : [logBeforeCrash(exit)];
+  return {
+    ...known,
+    logs: logs.flatMap(({ title, lines }) => (lines.length > 0 ? { title, lines: [...lines] } : [])),
+  };
 }
 
 /** Outage errors are expected after a fault, so they are shown only if there is nothing better. */
@@ -85,11 +91,6 @@ function withLoggedStack(evidence: Evidence, exit: UnexpectedExit): Evidence {
   };
 }
 
-function logBefore({ node, lastWords }: UnexpectedExit): LogExcerpt {
-  const lines = lastWords.split(/\r?\n/).filter((line) => line.trim() !== '');
-  return { title: `${node}'s log before the crash`, lines: lines.slice(-2 * linesBefore) };
-}
-
 async function logsAround(
   run: TestRun,
   violation: RunViolation,
@@ -121,34 +122,15 @@ async function logsAround(
   const moment = `${momentText(at)}${action === undefined ? '' : `, when ${action.name} ended`}`;
   const when = time === undefined ? 'at the end of the run' : `around ${moment}`;
   return nodes.map((node) => {
-    const all = logs
-      .flatMap((log) => (log.node === node ? log.lines.filter((line) => line.time >= since) : []))
-      .sort((a, b) => a.time - b.time);
-    const shown = [
-      ...withoutRepeats(all.filter((line) => line.time < at)).slice(-linesBefore),
-      ...withoutRepeats(all.filter((line) => line.time >= at)).slice(0, linesAfter),
-    ];
+    const shown = linesAround(logs, node, at).filter((line) => line.time >= since);
     const isSilent = time !== undefined && shown.every((line) => line.time < at - maxNanosNear);
     const subject = isSilent ? `last log lines before ${moment}` : `log ${when}`;
     const damage = powerDamage(history, node, at);
     return {
       title: `${node}'s ${subject}${damage === undefined ? '' : ` (${damage})`}`,
-      lines: shown.map((line) => `[${line.time < 0 ? 'startup' : momentText(line.time)}] ${line.text}`),
+      lines: shown.map(timedLine),
     };
   });
-}
-
-/** Keeps the last of the lines that differ only in numbers, so that a retry loop does not push out the line that matters. */
-export function withoutRepeats<Line extends { readonly text: string }>(
-  lines: readonly Line[],
-): readonly Line[] {
-  const groups = Map.groupBy(lines, ({ text }) => text.replaceAll(/\d[\d,. ]*/g, ''));
-  return [...groups.values()]
-    .flatMap((group) => group.slice(-1).map((last) => ({ last, count: group.length })))
-    .sort((a, b) => lines.indexOf(a.last) - lines.indexOf(b.last))
-    .map(({ last, count }) =>
-      count === 1 ? last : { ...last, text: `${last.text} (similar lines omitted)` },
-    );
 }
 
 /** The nodes that served its operations. Any other violation, such as a stall, may involve every node. */
