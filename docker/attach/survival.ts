@@ -1,6 +1,7 @@
 // Decides which containers would not survive a kill or a pause. Pure.
 
 import type Dockerode from 'dockerode';
+import { isTemporaryDirectory } from '../../harness/core/temporary-directory.ts';
 
 /** These orchestrators replace a container that exits, so Faultline must not also restart the old one. */
 const managers: Readonly<Record<string, string>> = {
@@ -50,8 +51,7 @@ function managerOf({ Config }: Dockerode.ContainerInspectInfo): string | undefin
   return name === undefined ? undefined : `${managers[name]} ${value}`;
 }
 
-/** These directories are assumed to hold no durable data, unless the command or the environment says otherwise. */
-const temporary = /^\/(?:tmp|run|var\/(?:tmp|run|cache|lock)|dev\/shm)(?:\/|$)/;
+/** A temporary directory holds data only if the command or the environment names it, other than like this. */
 const noData = /^\w*(?:PATH|TMP|TEMP|CACHE|RUNTIME|FAKETIME)\w*=|\.(?:pid|sock|socket|lock)$/;
 
 function dataInMemory(
@@ -72,7 +72,7 @@ function dataInMemory(
     .flatMap((word) => word.split(/[\s=:,;'"]+/));
   return directories.find(
     (directory) =>
-      !temporary.test(directory) ||
+      !isTemporaryDirectory(directory) ||
       named.some((path) => path === directory || path.startsWith(`${directory}/`)),
   );
 }

@@ -89,6 +89,15 @@ describe.skipIf(!isPossible)('existing machines', () => {
     expect(stderr).toMatch(/db\d is now the pod db\d-1/);
   });
 
+  it('pods without a volume are not killed', { timeout: 600_000 }, async () => {
+    await using directory = await workplace();
+    const pods = ['--env', 'kubernetes', '--selector', 'app=db', '--nemesis', 'kill'];
+    const test = ['env', 'LAB_NO_VOLUME=1', ...tool, 'test', 'register', ...pods, ...store, ...run];
+    const { stderr, exitCode } = await beside('on-pods.sh', directory.path, ...test);
+    expect(stderr).toContain("db1, db2, db3: a kill would destroy the store's data");
+    expect(exitCode).not.toBe(exitCodes.valid);
+  });
+
   it.each([
     ['hosts', '--env ssh --nodes db1,db2,db3 --ssh-config /run/lab/ssh_config'],
     ['pods', '--env kubernetes --selector app=db'],

@@ -28,7 +28,11 @@ if (verb === 'get') {
     const [uid, podIP, owner] = read(name);
     return {
       metadata: { name, uid, ownerReferences: owner === 'none' ? undefined : [{ uid: owner }] },
-      spec: { nodeName: 'machine' },
+      spec: {
+        nodeName: 'machine',
+        containers: [{ volumeMounts: process.env.LAB_NO_VOLUME ? [] : [{ name: 'data', mountPath: '/tmp' }] }],
+        volumes: [{ name: 'data', hostPath: { path: '/run/lab/data' } }],
+      },
       status: { phase: 'Running', podIP },
     };
   });

@@ -26,6 +26,8 @@ export interface GuardedCluster {
   readonly lacks: (capability: Capability) => string | undefined;
   /** Throws EnvironmentError if these nodes cannot be tested safely. */
   readonly refuse: (nodes: ReadonlyMap<NodeName, HostFacts>) => void;
+  /** Throws EnvironmentError if this node's data would not survive the end of its process. */
+  readonly refuseEnd?: (node: NodeName) => void;
   readonly openAccess: (nodes: readonly NodeName[], run: HostRun, signal: AbortSignal) => Promise<HostAccess>;
   /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
@@ -171,6 +173,7 @@ class JoinedNodes {
     const node: HostNode = new HostNode(name, {
       place,
       stop: () => this.#access.stop(name),
+      refuseEnd: () => this.#cluster.refuseEnd?.(name),
       program: this.#cluster.program,
       maxRestartDelayMs: this.#cluster.maxRestartDelayMs,
       interrupted: this.#wanted.signal,

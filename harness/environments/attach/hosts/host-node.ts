@@ -20,6 +20,8 @@ export interface HostNodeParts extends RunningNodeParts {
   readonly place: HostPlace;
   /** Stops the process so that it stays down. */
   readonly stop: () => Promise<void>;
+  /** Throws EnvironmentError if its data would not survive the end of its process. */
+  readonly refuseEnd: () => void;
   /** For display; undefined if the process is unknown. */
   readonly program: string | undefined;
   readonly restartPolicy: string | undefined;
@@ -103,6 +105,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
 
   async signal(signal: Signal): Promise<void> {
     const wanted = stateAfter[signal];
+    if (wanted === 'dead') this.#parts.refuseEnd();
     if (signal !== 'SIGCONT') await this.refuseOtherServer();
     if (wanted === 'dead') this.endIsExpected = true;
     const command = `signal_program ${signal.slice(3)} ${wanted} ${signalTimeoutMs / roundMs}`;

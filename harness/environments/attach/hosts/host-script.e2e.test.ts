@@ -203,6 +203,7 @@ test('a server that does not belong to the program is named before a signal', {
   const node = new HostNode('db', {
     place: { shell } as unknown as HostPlace,
     stop: () => Promise.resolve(),
+    refuseEnd: () => undefined,
     program,
     restartPolicy: undefined,
     endpoint: () => ({ host: '127.0.0.1', port }),

@@ -5,7 +5,7 @@ import { whyNoSyscallFault } from '../../../core/syscall-faults.ts';
 import { joinCluster } from '../hosts/guarded-cluster.ts';
 import type { HelperSettings } from './helper-pod.ts';
 import { podAccess } from './pod-access.ts';
-import { choosePods, type Pod, podsOf } from './pods.ts';
+import { choosePods, podsOf, refuseEnds, whyIrreplaceable } from './pods.ts';
 import { refuseForbidden } from './preflight.ts';
 
 export interface PodsOptions extends HelperSettings {
@@ -35,8 +35,9 @@ export function kubernetesPods({ clientPort, ...settings }: PodsOptions): Enviro
   return {
     name: 'kubernetes',
     attached: {
-      async look(names) {
+      async look(names, hit) {
         const pods = choosePods(await podsOf(settings), names);
+        refuseEnds(pods.filter(({ name }) => hit?.ended.includes(name)));
         if (pods[0] !== undefined) await refuseForbidden(pods[0], settings);
         const machines = [...new Set(pods.map(({ machine }) => machine))].join(', ');
         const lines = pods.map(({ name, address, machine }) => `${name}: ${address} on ${machine}`);
@@ -57,6 +58,7 @@ export function kubernetesPods({ clientPort, ...settings }: PodsOptions): Enviro
             ? whyIrreplaceable(pods)
             : (never[capability] ?? whyNoSyscallFault(capability)),
         refuse: () => undefined,
+        refuseEnd: (node) => refuseEnds(pods.filter(({ name }) => name === node)),
         openAccess: async (_nodes, run, signal) =>
           podAccess(pods, run, settings, {
             signal,
@@ -68,9 +70,4 @@ export function kubernetesPods({ clientPort, ...settings }: PodsOptions): Enviro
       });
     },
   };
-}
-
-function whyIrreplaceable(pods: readonly Pod[]): string | undefined {
-  const alone = pods.find(({ owner }) => owner === undefined);
-  return alone && `${alone.name} has no StatefulSet or other controller that would replace it`;
 }

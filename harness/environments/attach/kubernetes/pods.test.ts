@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { choosePods, parsePods, replacementOf } from './pods.ts';
+import { choosePods, parsePods, refuseEnds, replacementOf, whyIrreplaceable } from './pods.ts';
 
 interface Changes {
   readonly metadata?: object;
@@ -37,4 +37,41 @@ test('a replacement has the name of the pod that is gone, or its owner', () => {
   expect(replacementOf(gone, podsOf(item('db-1'), item('db-x7')), others)?.name).toBe('db-x7');
   const stranger = item('web-1', { metadata: { ownerReferences: [{ uid: 'web' }] } });
   expect(replacementOf(gone, podsOf(item('db-1'), stranger), others)).toBeUndefined();
+});
+
+const claim = { persistentVolumeClaim: { claimName: 'data-db-0' } };
+const emptyDir = { emptyDir: {} };
+
+/** A pod with one container for each list of mounts. */
+function podWith(...containers: (readonly [path: string, source: object, readOnly?: boolean])[][]) {
+  const spec = {
+    containers: containers.map((mounts) => ({
+      volumeMounts: mounts.map(([mountPath, , readOnly]) => ({ name: mountPath, mountPath, readOnly })),
+    })),
+    volumes: containers.flat().map(([name, source]) => ({ name, ...source })),
+  };
+  return podsOf(item('db-0', { spec }));
+}
+
+test.each([
+  ['no volume', podWith([])],
+  ['only a ConfigMap', podWith([['/etc/db', { configMap: { name: 'db' } }]])],
+  ['a read-only host path', podWith([['/etc/localtime', { hostPath: { path: '/etc/localtime' } }, true]])],
+  ['only shared memory', podWith([['/dev/shm', emptyDir]])],
+  ["only a sidecar's emptyDir", podWith([['/var/lib/proxy', emptyDir]], [])],
+])('a pod with %s is neither killed nor deleted', (_, pods) => {
+  expect(() => refuseEnds(pods)).toThrow("db-0: a kill would destroy the store's data");
+  expect(whyIrreplaceable(pods)).toContain('no persistent volume');
+});
+
+test('a pod with an emptyDir may be killed, but not deleted', () => {
+  const pods = podWith([['/data', emptyDir]]);
+  expect(() => refuseEnds(pods)).not.toThrow();
+  expect(whyIrreplaceable(pods)).toContain('no persistent volume');
+});
+
+test('a pod with a claim may be killed and deleted, also beside a sidecar', () => {
+  const pods = podWith([], [['/data', claim]]);
+  expect(() => refuseEnds(pods)).not.toThrow();
+  expect(whyIrreplaceable(pods)).toBeUndefined();
 });

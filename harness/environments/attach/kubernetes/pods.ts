@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { type KubectlSettings, kubectl } from './kubectl.ts';
+import { type DataLifetime, dataLifetime, storageShape } from './pod-storage.ts';
 
 export interface Pod {
   readonly name: string;
@@ -15,6 +16,7 @@ export interface Pod {
   /** What would replace it, such as a StatefulSet. */
   readonly owner: string | undefined;
   readonly phase: string;
+  readonly dataLifetime: DataLifetime;
   /** For a helper pod: the mark of the run that created it. */
   readonly run: string | undefined;
   /** Why its containers cannot start, such as an image that cannot be pulled. */
@@ -41,6 +43,7 @@ const podShape = v.object({
     nodeName: v.optional(v.string(), ''),
     hostNetwork: v.optional(v.boolean(), false),
     restartPolicy: v.optional(v.string(), 'Always'),
+    ...storageShape.entries,
   }),
   status: v.object({
     phase: v.optional(v.string(), 'Unknown'),
@@ -71,6 +74,7 @@ export function parsePods(json: string): readonly Pod[] {
       machine: spec.nodeName,
       owner: metadata.ownerReferences?.[0]?.uid,
       phase: status.phase,
+      dataLifetime: dataLifetime(spec),
       refused: whyRefused({ metadata, spec, status }),
     }))
     .sort((a, b) => byName.compare(a.name, b.name));
@@ -104,6 +108,26 @@ export function choosePods(pods: readonly Pod[], names: readonly NodeName[]): re
       throw new EnvironmentError(`the pod ${name} ${pod.refused}`, { node: name });
     return pod;
   });
+}
+
+/** Throws EnvironmentError if one of these pods would lose its data when its processes end. */
+export function refuseEnds(pods: readonly Pod[]): void {
+  const names = pods.filter((pod) => pod.dataLifetime === 'container').map(({ name }) => name);
+  const [node] = names;
+  if (node === undefined) return;
+  throw new EnvironmentError(
+    `${names.join(', ')}: a kill would destroy the store's data, because a new container starts without the files of the old one; mount a volume for the data, or choose other faults, such as partition or pause`,
+    { node },
+  );
+}
+
+/** Why deleting one of these pods, as `power` does, could not be undone. */
+export function whyIrreplaceable(pods: readonly Pod[]): string | undefined {
+  const alone = pods.find(({ owner }) => owner === undefined);
+  if (alone !== undefined)
+    return `${alone.name} has no StatefulSet or other controller that would replace it`;
+  const ephemeral = pods.find((pod) => pod.dataLifetime !== 'persistent');
+  return ephemeral && `${ephemeral.name} has no persistent volume, so its data would be deleted with it`;
 }
 
 /**
