@@ -1,14 +1,20 @@
 // Tells secrets from ordinary settings, by their names and their shapes. Pure.
 
-/** Shorter values, such as `none` or `admin`, occur everywhere and protect nothing. */
-const minLength = 6;
+/** Shorter values occur everywhere and protect nothing. */
+const minLength = 4;
 
 export const credentialWords = 'pass|pwd|secret|token|key|credential|auth|private|cookie|dsn';
 const credentialName = new RegExp(credentialWords, 'i');
 /** Such a variable says where a credential is, or how it is used. */
 const describingName =
   /[_-](?:file|path|dir|sock|host|port|url|bin|image|version|user|username|mode|method|type)$/i;
-const ordinaryValue = /^(?:\d{1,9}|[.~]*\/[\w./-]+|enabled|disabled|required|default)$/i;
+/** A short word such as `none` or `admin`, a number with or without a unit, a path, or a switch. */
+const ordinaryValues = [
+  /^[a-z]{1,5}$/i,
+  /^\d{1,9}(?:\.\d)?(?:ms|[smhd]|[kmg]i?b?)?$/i,
+  /^[.~]*\/[\w./-]+$/,
+  /^(?:enabled|disabled|required|default)$/i,
+];
 /** Letters with digits, or a long run of letters. Paths, addresses, versions and image names have other characters. */
 const tokenShape = /^(?:(?=.*\d)(?=.*[a-z])[\w+=!#$%^&*-]{10,}|[a-z]{16,})$/i;
 
@@ -48,5 +54,5 @@ export function urlPasswordsIn(text: string): readonly string[] {
 }
 
 function isWorthMasking(value: string): boolean {
-  return value.length >= minLength && !ordinaryValue.test(value);
+  return value.length >= minLength && !ordinaryValues.some((pattern) => pattern.test(value));
 }

@@ -55,7 +55,17 @@ function patternOf(values: readonly string[]): RegExp {
     // A word or a number may be part of a harmless longer one.
     /^(?:[a-z]{1,11}|\d+)$/i.test(text) ? `\\b${text}\\b` : RegExp.escape(text),
   );
-  return new RegExp(alternatives.join('|') || '(?!)', 'g');
+  const encoded = values.flatMap(inBase64).map((text) => RegExp.escape(text));
+  return new RegExp([...alternatives, ...encoded].join('|') || '(?!)', 'g');
+}
+
+/** The characters that a secret determines in a longer encoded text, such as a Basic credential, at each of its three alignments. */
+function inBase64(secret: string): readonly string[] {
+  return [0, 1, 2].flatMap((offset) => {
+    const bytes = Buffer.concat([Buffer.alloc(offset), Buffer.from(secret)]);
+    const [start, end] = [Math.ceil((offset * 4) / 3), Math.floor((bytes.length * 4) / 3)];
+    return [bytes.toString('base64').slice(start, end), bytes.toString('base64url').slice(start, end)];
+  });
 }
 
 /** As a URL or JSON would spell it, and as it is read from a file with one character per byte. */

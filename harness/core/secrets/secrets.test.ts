@@ -4,6 +4,9 @@ import { addPublicNames, addSecrets, maskSecrets, maskTexts } from './known-secr
 
 it.each([
   ['STORE_PASSWORD', 'swordfish', ['swordfish']],
+  ['STORE_PASSWORD', 'x7Kq2', ['x7Kq2']],
+  ['STORE_PASSWORD', 'test', []],
+  ['AUTH_TIMEOUT', '100ms', []],
   ['LOGIN', 'madeup-s3cret-77', ['madeup-s3cret-77']],
   ['DATABASE', 'db://app:hunter2@db/main', ['hunter2']],
   ['DATABASE', 'Host=db;Password=hunter2;Port=1', ['hunter2']],
@@ -26,6 +29,16 @@ it('masks each spelling of a secret, and the password of any URL', () => {
   addSecrets(['p@ss "w0rd"']);
   const text = 'p@ss "w0rd", p%40ss%20%22w0rd%22, p@ss \\"w0rd\\", db://app:x@db, http://db:80/a@b';
   expect(maskSecrets(text)).toBe('***, ***, ***, db://app:***@db, http://db:80/a@b');
+});
+
+it.each(['me', 'app', 'root'])('masks the password in a Basic credential of %s', (user) => {
+  addSecrets(['tr0ub4dor&3']);
+  const credential = btoa(`${user}:tr0ub4dor&3`);
+  const [before = '', after] = maskSecrets(credential).split('***');
+  // At most one character on each side has some bits of the password.
+  expect(atob(before.padEnd(8, 'A')).slice(0, user.length + 1)).toBe(`${user}:`);
+  expect(before.length).toBeLessThanOrEqual(Math.ceil(((user.length + 1) * 4) / 3));
+  expect(after).toMatch(/^.?=*$/);
 });
 
 it('leaves names, tags and longer words as they are', () => {
