@@ -244,10 +244,6 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   }
   const files: GeneratedFile[] = [{ path, text }];
   if (config === undefined) files.push({ path: configPath, text: gateConfig(store) });
-  if (configText !== undefined && !/["']sim["']/.test(configText))
-    note(
-      `${config} does not ask for the simulator, so a runner without one fuzzes with fewer faults; add environment: 'sim' to its fuzz entry`,
-    );
   await writeFiles(files);
   await ignore(['node_modules/', ...results]);
   if (!project.listsFaultline) adviseInstallation();

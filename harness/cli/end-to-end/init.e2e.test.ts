@@ -146,15 +146,6 @@ describe('the workflow', () => {
     expect(await readFile(join(place.path, path), 'utf8')).toMatch(steps);
   });
 
-  it.each([
-    ["{ for: '5m' }", true],
-    ["{ environment: 'sim' }", false],
-  ])('says whether the fuzz entry %s may run without the simulator', async (fuzz, isWarned) => {
-    await writeFile(join(place.path, 'faultline.config.mjs'), `export default { fuzz: ${fuzz} };`);
-    const { stderr } = await runIn(place.path, ['init', '--ci', 'gitlab']);
-    expect(stderr.includes('does not ask for the simulator')).toBe(isWarned);
-  });
-
   it('is written without running an unrelated store.mjs', async () => {
     await using place = await workplace();
     await writeFile(join(place.path, 'store.mjs'), 'process.exit(7);');
