@@ -24,14 +24,14 @@ const summaryOf = (run: TestRun): string => String(markdownReport.render(run)[0]
 it('summary.md gives the faults with their times, the log, the paths and a check of the fix', async () => {
   const summary = summaryOf(await redRun());
   expect(summary).toMatch(/\*\*Faults up to the violation\*\*\n\n- 1\.000 s: [^\n]*n2[^\n]*\n\n/);
-  expect(summary).toContain('````text\n[3.000 s] loaded ``` an old snapshot\n````');
+  expect(summary).toContain('````\n[3.000 s] loaded ``` an old snapshot\n````');
   expect(summary).toContain('Files in `store/run`: `report.html`, `results.json`, `nodes/n2/log.txt`.');
   expect(summary).toContain(`\`${command} --repeat 10\``);
 });
 
 it('summary.md of a valid run has none of them', async () => {
   const run = await redRun();
-  const summary = summaryOf({ ...run, verdict: { ...run.verdict, conclusion: 'pass' } });
+  const summary = summaryOf({ ...run, verdict: { ...run.verdict, conclusion: 'valid' } });
   expect(summary).not.toMatch(/Faults up to|Files in|Check a fix/);
 });
 

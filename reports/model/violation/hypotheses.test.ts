@@ -5,6 +5,7 @@ import type { Json } from '../../../checkers/json.ts';
 import { hitsOnlyLinks } from '../../../harness/facts/fault-traits.ts';
 import { faultDescriptions } from '../../../harness/nemesis/registry.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
+import { raftCheck } from '../../../harness/verdict/names.ts';
 import { markdownReport } from '../../files/markdown.ts';
 import { htmlReport } from '../../html/html-report.ts';
 import { kill, scriptedRun } from '../../testdata/scripted-run.ts';
@@ -86,7 +87,7 @@ describe('hypotheses', () => {
     expect(guesses([], { shape: 'failed-took-effect' })).toContain('must be recorded as unknown');
   });
 
-  it.each(['raft', 'invariants'])('give way to a violation that the check of %s found', (check) => {
+  it.each([raftCheck, 'invariants'])('give way to a violation that the check of %s found', (check) => {
     const { run, found } = stale(cutOff);
     const result = { ...run.result, parts: { [check]: { validity: 'invalid', summary: 's' } } } as const;
     expect(hypotheses(run, found).join()).toContain('may have answered from its own state');
