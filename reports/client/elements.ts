@@ -25,3 +25,29 @@ export function parseElement({ markup }: Html): Element {
   if (first === undefined) throw new Error('the markup has no element');
   return first;
 }
+
+export function labelled(name: string, control: HTMLElement, className = 'tool'): HTMLElement {
+  return createElement(
+    'span',
+    { class: className },
+    createElement('label', { for: control.id }, name),
+    control,
+  );
+}
+
+/** Leaves a field alone that has the value already, so that its caret stays in place. */
+export function showValue(control: HTMLInputElement | HTMLSelectElement, value: string): void {
+  if (control.value !== value) control.value = value;
+}
+
+/** Replaces the children of `host` if they differ. A link or a scrolling area that had the focus passes it to its successor. */
+export function redraw(host: HTMLElement, ...children: readonly Node[]): void {
+  const old = host.childNodes;
+  if (old.length === children.length && children.every((child, i) => child.isEqualNode(old[i] ?? null))) return;
+  const focused = host.contains(document.activeElement) ? document.activeElement : null;
+  host.replaceChildren(...children);
+  if (focused === null) return;
+  const candidates = [...host.querySelectorAll<HTMLElement>('a, [tabindex]')];
+  const successor = candidates.find((each) => each.getAttribute('href') === focused.getAttribute('href'));
+  (successor ?? candidates[0])?.focus();
+}

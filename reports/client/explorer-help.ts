@@ -8,7 +8,8 @@ const keys = {
   '0': 'show the whole run',
   '↑ ↓': 'scroll the rows',
   'n, N': 'next, previous violation',
-  '[ ]': 'previous, next operation of the row',
+  '[ ]': 'previous, next operation of the row, or of the key if only one is shown',
+  '{ }': 'nearest operation in the row above, below',
   '/': 'search',
   Enter: 'in the search: next match, with Shift the previous one',
   Esc: 'clear the selection',
@@ -27,7 +28,7 @@ export function explorerHelp(): HTMLElement {
     'Drag to pan, Ctrl+scroll to zoom, or drag over the whole run or a chart to select a range. The nodes, the charts and the logs follow it. With the timeline in focus: ';
   return createElement(
     'details',
-    {},
+    { class: 'scripted' },
     createElement('summary', {}, 'Keyboard shortcuts and search syntax'),
     createElement('p', { class: 'quiet', id: 'explorer-help' }, introduction, ...definitionList(keys)),
     createElement(

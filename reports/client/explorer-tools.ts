@@ -1,18 +1,17 @@
 // The controls above the timeline: search, rows and buttons.
 
 import { type RowKind, rowKinds } from '../timeline/rows.ts';
-import { button, createElement } from './elements.ts';
-import type { ViewState } from './view-state.ts';
+import { button, createElement, labelled, showValue } from './elements.ts';
+import type { TimelineState } from './timeline-state.ts';
 
 export interface ExplorerTools {
   readonly element: HTMLElement;
   readonly search: HTMLInputElement;
-  readonly rows: HTMLSelectElement;
-  /** Shows the current key, and hides the controls that the key view lacks. */
+  /** Shows the current view, and hides the controls that the key view lacks. */
   readonly update: () => void;
 }
 
-export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonElement[]): ExplorerTools {
+export function explorerTools(state: TimelineState, ...buttons: readonly HTMLButtonElement[]): ExplorerTools {
   const names = rowKinds.map((kind) =>
     createElement('option', { value: kind }, kind === 'thread' ? 'process' : kind),
   );
@@ -25,10 +24,8 @@ export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonE
   });
   const problem = createElement('p', { id: 'explorer-search-problem', class: 'bad-text', role: 'status' });
   rows.addEventListener('change', () => state.setRows(rows.value as RowKind));
-  search.addEventListener('input', () => {
-    state.setFind(search.value);
-    problem.textContent = state.search.problems.join('; ');
-  });
+  const printedSearch = createElement('p', { class: 'quiet on-paper' });
+  search.addEventListener('input', () => state.page.update({ find: search.value }));
   search.addEventListener('keydown', (event) => {
     if (event.key !== 'Enter') return;
     event.preventDefault();
@@ -45,6 +42,12 @@ export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonE
   const rowsTool = labelled('Rows', rows);
   const update = (): void => {
     keys.update();
+    showValue(rows, state.rows.kind);
+    showValue(search, state.find);
+    const problems = state.search.problems.join('; ');
+    if (problem.textContent !== problems) problem.textContent = problems;
+    printedSearch.textContent =
+      state.find === '' ? '' : `Operations that do not match “${state.find}” are faint or left out.`;
     rowsTool.hidden = zoom.hidden = state.isKeyView;
   };
   const element = createElement(
@@ -52,16 +55,17 @@ export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonE
     {},
     createElement('div', { class: 'tools' }, labelled('Search', search, 'tool wide'), ...buttons),
     problem,
+    printedSearch,
     createElement('div', { class: 'tools' }, labelled('Key', keys.element), rowsTool, zoom),
   );
-  return { element, search, rows, update };
+  return { element, search, update };
 }
 
 /** Longer lists are slow to open. The other keys can be reached through links. */
 const maxListedKeys = 500;
 
 /** The value of an option is the operation to select: the culprit of a violation, or the first one on the key. */
-function keySelect(state: ViewState): { element: HTMLSelectElement; update: () => void } {
+function keySelect(state: TimelineState): { element: HTMLSelectElement; update: () => void } {
   const { operations } = state;
   const element = createElement(
     'select',
@@ -89,13 +93,4 @@ function keySelect(state: ViewState): { element: HTMLSelectElement; update: () =
     element.value = state.isKeyView ? optionFor(state.selected ?? 0).value : '';
   };
   return { element, update };
-}
-
-function labelled(name: string, control: HTMLElement, className = 'tool'): HTMLElement {
-  return createElement(
-    'span',
-    { class: className },
-    createElement('label', { for: control.id }, name),
-    control,
-  );
 }

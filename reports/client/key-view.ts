@@ -6,32 +6,33 @@ import { KeyHistory } from '../timeline/key-history.ts';
 import { keyPicture } from '../timeline/key-picture.ts';
 import { operationSentence } from '../timeline/operation-labels.ts';
 import { formatAddress } from './address.ts';
-import { createElement, parseElement } from './elements.ts';
-import type { ViewState } from './view-state.ts';
+import { createElement, parseElement, redraw } from './elements.ts';
+import type { TimelineState } from './timeline-state.ts';
 
 export class KeyView {
   readonly element = createElement('div', { id: 'key-view', hidden: '' });
-  readonly #state: ViewState;
+  readonly #state: TimelineState;
   readonly #caption = createElement('div');
   readonly #row = createElement('div', { class: 'key-view' });
-  readonly #scroller = createElement('div', {
+  readonly scroller = createElement('div', {
     class: 'scroll',
     tabindex: '0',
-    role: 'group',
+    role: 'application',
     'aria-label': 'Operations on one key (scrolls sideways)',
+    'aria-describedby': 'explorer-help',
   });
   readonly #status = createElement('p', { id: 'key-state', class: 'selection', role: 'status' });
   #history: KeyHistory | undefined;
 
-  constructor(state: ViewState) {
+  constructor(state: TimelineState) {
     this.#state = state;
-    this.#row.append(createElement('span'), this.#scroller);
+    this.#row.append(createElement('span'), this.scroller);
     this.element.append(this.#caption, this.#row, this.#status);
-    this.#scroller.addEventListener('pointerover', (event) =>
+    this.scroller.addEventListener('pointerover', (event) =>
       this.#showDescription(operationAt(event) ?? state.selected),
     );
-    this.#scroller.addEventListener('pointerleave', () => this.#showDescription(state.selected));
-    this.#scroller.addEventListener('click', (event) => state.select(operationAt(event) ?? state.selected));
+    this.scroller.addEventListener('pointerleave', () => this.#showDescription(state.selected));
+    this.scroller.addEventListener('click', (event) => state.select(operationAt(event) ?? state.selected));
   }
 
   draw(): void {
@@ -40,14 +41,14 @@ export class KeyView {
     if (!isKeyView || selected === undefined) return;
     const history = (this.#history = new KeyHistory(operations, selected));
     const { names, picture } = keyPicture(history, selected, search.holds);
-    this.#caption.replaceChildren(caption(history));
+    redraw(this.#caption, caption(history));
     this.#row.firstElementChild?.replaceWith(parseElement(names));
-    this.#scroller.replaceChildren(parseElement(picture));
+    this.scroller.replaceChildren(parseElement(picture));
     this.#showDescription(selected);
-    const frame = this.#scroller.getBoundingClientRect();
-    const bar = this.#scroller.querySelector('[data-selected]')?.getBoundingClientRect();
+    const frame = this.scroller.getBoundingClientRect();
+    const bar = this.scroller.querySelector('[data-selected]')?.getBoundingClientRect();
     if (bar !== undefined && (bar.left < frame.left || bar.right > frame.right))
-      this.#scroller.scrollLeft += bar.left - frame.left - Math.max(8, 0.7 * (frame.width - bar.width));
+      this.scroller.scrollLeft += bar.left - frame.left - Math.max(8, 0.7 * (frame.width - bar.width));
   }
 
   #showDescription(op: number | undefined): void {
@@ -70,7 +71,7 @@ function caption(history: KeyHistory): Element {
   const sentences = [
     'Events are in order, not to scale; rejected operations are omitted.',
     shown.length < total && `Showing ${countText(shown.length)} of ${countText(total)} operations.`,
-    linearization !== undefined && 'Dots are linearization points; hover over an operation to see the state.',
+    linearization !== undefined && 'Dots are linearization points; select an operation or hover over it to see the state.',
     (linearization?.illegal.length ?? 0) > 0 &&
       'Operations with a cross cannot be linearized and are skipped.',
     linearization?.isComplete === false &&

@@ -1,59 +1,58 @@
-// Shows only the log lines that are in the selected range and contain the words of a search.
+// Shows only the log lines of the selected range and node that contain the words of a search.
 
-import { createElement } from './elements.ts';
+import { selectedRange } from './address.ts';
+import { createElement, labelled, showValue } from './elements.ts';
+import { type LogRow, selectLogRows } from './log-selection.ts';
 import type { ViewState } from './view-state.ts';
 
-/** Returns the function that filters them again. */
-export function logFilter(state: ViewState): () => void {
-  const lines = [...document.querySelectorAll<HTMLElement>('#logs [data-time]')].flatMap((cell) => {
-    const row = cell.closest('tr');
-    if (row === null) return [];
-    // Without the time, whose digits would match a search for an ID.
-    const text = [...row.cells]
-      .slice(1)
-      .map(({ textContent }) => textContent)
-      .join(' ');
-    return { row, time: Number(cell.dataset['time']), text: text.toLowerCase() };
-  });
-  const table = lines[0]?.row.closest('details');
+export function addLogFilter(state: ViewState): void {
+  const elements = [...document.querySelectorAll<HTMLTableRowElement>('#logs tr:has([data-time])')];
+  const table = elements[0]?.closest('details');
+  if (!table) return;
+  const rows = elements.map(readRow);
+  const nodes = [...new Set(rows.flatMap((row) => row.nodes))].sort((a, b) =>
+    a.localeCompare(b, 'en', { numeric: true }),
+  );
+  const node = createElement(
+    'select',
+    { id: 'log-node' },
+    createElement('option', { value: '' }, 'all nodes'),
+    ...nodes.map((name) => createElement('option', { value: name }, name)),
+  );
   const search = createElement('input', {
     type: 'search',
     id: 'log-search',
-    placeholder: 'n2 election !heartbeat',
+    placeholder: 'election !heartbeat',
   });
-  const status = createElement('span', { id: 'log-status', class: 'quiet', role: 'status' });
-  const label = createElement('label', { for: search.id }, 'Search the logs');
-  table?.before(
-    createElement(
-      'div',
-      { class: 'tools' },
-      createElement('span', { class: 'tool wide' }, label, search),
-      status,
-    ),
-  );
-  const filter = (): void => {
-    const { range } = state;
-    const words = search.value
-      .toLowerCase()
-      .split(/\s+/)
-      .filter((word) => word !== '' && word !== '!');
-    for (const { row, time, text } of lines) {
-      const isInRange = range === undefined || (time >= range.from && time <= range.to);
-      row.hidden =
-        !isInRange ||
-        !words.every((word) => (word.startsWith('!') ? !text.includes(word.slice(1)) : text.includes(word)));
-    }
-    const conditions = [
-      ...(range === undefined ? [] : ['in the selected range']),
-      ...(words.length === 0 ? [] : ['matching the search']),
-    ];
-    const shown = lines.filter(({ row }) => !row.hidden).length;
-    status.textContent =
-      conditions.length === 0 ? '' : `${shown} of ${lines.length} rows ${conditions.join(' and ')}`;
+  const status = createElement('p', { id: 'log-status', class: 'selection', role: 'status' });
+  const tools = [labelled('Node', node), labelled('Search the logs', search, 'tool wide')];
+  table.before(createElement('div', { class: 'tools' }, ...tools), status);
+  const onInput = (): void => {
+    table.open = true;
+    state.update({ logNode: node.value, logSearch: search.value });
   };
-  search.addEventListener('input', () => {
-    table?.setAttribute('open', '');
-    filter();
+  node.addEventListener('change', onInput);
+  search.addEventListener('input', onInput);
+  state.onSettled(() => {
+    const { logNode = '', logSearch = '' } = state.view;
+    showValue(node, nodes.includes(logNode) ? logNode : '');
+    showValue(search, logSearch);
+    const filter = { range: selectedRange(state.view), node: node.value, search: logSearch };
+    const { shown, description } = selectLogRows(rows, filter);
+    for (const [i, element] of elements.entries()) element.hidden = !shown.has(rows[i] as LogRow);
+    if (status.textContent !== description) status.textContent = description;
   });
-  return filter;
+}
+
+function readRow(row: HTMLTableRowElement): LogRow {
+  return {
+    time: Number(row.querySelector<HTMLElement>('[data-time]')?.dataset['time']),
+    nodes: [...row.querySelectorAll<HTMLElement>('[data-node]')].map(({ dataset }) => dataset['node'] ?? ''),
+    // Without the time, whose digits would match a search for an ID.
+    text: [...row.cells]
+      .slice(1)
+      .map(({ textContent }) => textContent)
+      .join(' ')
+      .toLowerCase(),
+  };
 }

@@ -1,14 +1,19 @@
-// The page's script. It adds an interactive timeline, downloads and copy buttons; the page is complete
-// without it.
+// The page's script. It adds an interactive timeline, a log filter, downloads and copy buttons, and keeps the view in the
+// address; the page is complete without it.
 
 import { errorText } from '../../harness/core/error-text.ts';
 import { Operations } from '../timeline/operations.ts';
 import { unpackPage } from '../timeline/packed-page.ts';
+import { connectAddressBar } from './address-bar.ts';
 import { addCopyButtons } from './copy-buttons.ts';
 import { addDownloadButtons } from './downloads.ts';
 import { createElement } from './elements.ts';
 import { Explorer } from './explorer.ts';
-import { openLinkedSections } from './open-section.ts';
+import { addLogFilter } from './log-filter.ts';
+import { addRangeBar } from './range-bar.ts';
+import { addTimePictures } from './time-pictures.ts';
+import { TimelineState } from './timeline-state.ts';
+import { ViewState } from './view-state.ts';
 import { completeWhyCommand } from './why-command.ts';
 
 async function unpack(element: HTMLElement): Promise<Operations> {
@@ -30,21 +35,22 @@ function scrollToCulprits(): void {
   }
 }
 
-async function main(): Promise<void> {
-  addCopyButtons();
-  openLinkedSections();
-  scrollToCulprits();
-  completeWhyCommand();
+/** Undefined if the page has no timeline. */
+async function addTimeline(page: ViewState): Promise<TimelineState | undefined> {
   const host = document.getElementById('explorer');
   const overview = document.getElementById('whole-run');
   const data = document.getElementById('operations-data');
-  if (host === null || overview === null || data === null) return;
+  if (host === null || overview === null || data === null) return undefined;
   try {
     const operations = await unpack(data);
+    const state = new TimelineState(page, operations);
     // oxlint-disable-next-line no-new -- it attaches itself to the page
-    new Explorer(host, overview, operations);
+    new Explorer(host, overview, state);
+    addTimePictures(state);
+    addRangeBar(state);
     const downloadsHost = document.getElementById('saves');
     if (downloadsHost !== null) addDownloadButtons(downloadsHost, operations);
+    return state;
   } catch (error) {
     host.prepend(
       createElement(
@@ -53,8 +59,20 @@ async function main(): Promise<void> {
         `The timeline is not interactive because the page’s script failed: ${errorText(error)}`,
       ),
     );
+    return undefined;
   }
+}
+
+async function main(): Promise<void> {
+  addCopyButtons();
+  scrollToCulprits();
+  completeWhyCommand();
+  const state = new ViewState();
+  const timeline = await addTimeline(state);
+  addLogFilter(state);
   document.documentElement.dataset['ready'] = String(Math.round(performance.now()));
+  // Last, because it scrolls to a section, and all of the above can move that.
+  connectAddressBar(state, (named) => timeline?.reveal(named));
 }
 
 void main();

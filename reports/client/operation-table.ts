@@ -7,11 +7,11 @@ import { countText } from '../text/safe-text.ts';
 import { labelWithStatus } from '../timeline/operation-labels.ts';
 import { formatAddress } from './address.ts';
 import { createElement, parseElement } from './elements.ts';
-import type { ViewState } from './view-state.ts';
+import type { TimelineState } from './timeline-state.ts';
 
 const maxRows = 100;
 
-export function operationTable(state: ViewState): Node[] {
+export function operationTable(state: TimelineState): Node[] {
   const { operations, from, to, matches, find, selected, isKeyView } = state;
   const found = isKeyView ? operations.between(0, Infinity, matches) : operations.between(from, to, matches);
   const at = selected === undefined ? 0 : Math.max(0, found.indexOf(selected) - maxRows / 2);

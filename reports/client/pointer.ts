@@ -1,13 +1,13 @@
 // Pointer controls. On the timeline, dragging pans, Ctrl+wheel zooms, and a click selects an operation. On
 // the overview of the whole run, dragging selects a window.
 
-import type { ViewState } from './view-state.ts';
+import type { TimelineState } from './timeline-state.ts';
 
 /** A pointer that moves fewer pixels than this is a click. */
 export const minDragPixels = 4;
 
 /** `timeAt` converts a distance in pixels from the left edge to a time. */
-export function panWithPointer(host: HTMLElement, state: ViewState, timeAt: (x: number) => number): void {
+export function panWithPointer(host: HTMLElement, state: TimelineState, timeAt: (x: number) => number): void {
   let grabbed: { readonly time: number; readonly x: number; readonly op: string | undefined } | undefined;
   host.addEventListener('pointerdown', (event) => {
     const x = offsetIn(host, event);
@@ -46,7 +46,7 @@ export function panWithPointer(host: HTMLElement, state: ViewState, timeAt: (x: 
 /** A drag selects a window, and a click moves the window there. */
 export function selectRangeWithPointer(
   host: HTMLElement,
-  state: ViewState,
+  state: TimelineState,
   timeAt: (x: number) => number,
 ): void {
   let dragStart: { readonly time: number; readonly x: number } | undefined;

@@ -7,7 +7,7 @@ import type { Operations } from '../timeline/operations.ts';
 import type { Window } from '../timeline/timeline-scale.ts';
 import { parseElement } from './elements.ts';
 import { minDragPixels } from './pointer.ts';
-import type { ViewState } from './view-state.ts';
+import type { TimelineState } from './timeline-state.ts';
 
 interface Host {
   readonly element: HTMLElement;
@@ -20,8 +20,8 @@ interface Host {
 /** As in the style sheet. */
 const phone = matchMedia('screen and (max-width: 640px)');
 
-/** Returns the function that redraws them. A collapsed picture waits until it is opened. */
-export function timePictures(state: ViewState): () => void {
+/** A collapsed picture waits until it is opened. */
+export function addTimePictures(state: TimelineState): void {
   const { operations } = state;
   const hosts = [...document.querySelectorAll<HTMLElement>('[data-over-time]')].map(
     (element): Host => ({
@@ -47,11 +47,9 @@ export function timePictures(state: ViewState): () => void {
       host.drawnRange = name;
     }
   };
-  document.addEventListener('toggle', redraw, true);
+  state.page.onSettled(redraw);
   phone.addEventListener('change', redraw);
-  if (phone.matches) redraw();
   for (const { element } of hosts) selectWithMouse(element, state);
-  return redraw;
 }
 
 function axisOf({ data: { end, waitFrom } }: Operations, range: Window | undefined): TimeAxis {
@@ -78,7 +76,7 @@ function viewOf(operations: Operations, range: Window | undefined): TimeView {
 }
 
 /** A finger scrolls the picture instead. */
-function selectWithMouse(host: HTMLElement, state: ViewState): void {
+function selectWithMouse(host: HTMLElement, state: TimelineState): void {
   const brush = document.createElementNS(host.querySelector('svg')?.namespaceURI ?? null, 'rect');
   brush.setAttribute('class', 'brush');
   brush.setAttribute('height', '100%');

@@ -144,7 +144,7 @@ code.log{background:none;padding:0;white-space:pre-wrap;font-size:12.5px}
 .tool input[type=search]{flex:1 1 auto;min-width:0}
 .tools input,.tools select,button{font:inherit;color:var(--text);background:var(--surface);border:1px solid var(--border);border-radius:7px;padding:4px 10px}
 button{cursor:pointer}
-button:disabled{opacity:.5;cursor:default}
+button:disabled,button[aria-disabled=true]{opacity:.5;cursor:default}
 button:hover{background:var(--sunken)}
 :is(button,input,select):focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 #explorer-timeline{touch-action:pan-y;cursor:grab;user-select:none}
@@ -213,7 +213,8 @@ table{width:auto;min-width:100%}
 .sides table{width:100%;table-layout:fixed}
 .sides th{white-space:normal;overflow-wrap:anywhere}
 }
-.scripted{display:none}
+[tabindex="-1"]:focus{outline:0}
+.scripted,.on-paper{display:none}
 @media screen{html[data-ready] .scripted{display:block}html[data-ready] .scripted.inline{display:inline}}
 @media (prefers-reduced-motion:reduce){html{scroll-behavior:auto}}
 @media (forced-colors:active){

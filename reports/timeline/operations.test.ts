@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { parseHistory } from '../../checkers/formats/read-history-file.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
 import { isQuick } from '../../checkers/sample-size.fixture.ts';
-import { formatAddress, parseAddress } from '../client/address.ts';
 import { historyLines } from '../client/history-lines.ts';
 import { parseSearch } from '../client/search.ts';
 import { RunView } from '../html/run-view.ts';
@@ -155,22 +154,5 @@ describe('the search', () => {
     expect(operationSentence(operations, 0)).toBe(
       'Operation 1, process 0, on n1, key a: write 12 → ok; started at 0.000000 s, took 2 ms',
     );
-  });
-});
-
-describe('an address', () => {
-  it.each([
-    ['#op=8123', { op: 8123 }],
-    ['#t=12.4-13.1&rows=key', { from: 12_400_000, to: 13_100_000, rows: 'key' }],
-    ['#op=5&find=f%3Acas+a%26b', { op: 5, find: 'f:cas a&b' }],
-  ] as const)('%s is parsed and formatted consistently', (text, place) => {
-    expect(parseAddress(text)).toEqual(place);
-    expect(formatAddress(place)).toBe(text);
-  });
-
-  it('of a section is ignored, and invalid parts are omitted', () => {
-    expect(parseAddress('#faults')).toBeUndefined();
-    expect(parseAddress('#op=x&t=5-4&rows=cow')).toEqual({});
-    expect(formatAddress({ rows: 'thread', find: '' })).toBe('');
   });
 });

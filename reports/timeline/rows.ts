@@ -5,6 +5,8 @@ import type { Operations } from './operations.ts';
 export const rowKinds = ['thread', 'key', 'node'] as const;
 export type RowKind = (typeof rowKinds)[number];
 
+/** The timeline shows this many rows at a time. */
+export const maxRows = 40;
 const maxLanes = 8;
 
 export interface Rows {

@@ -15,7 +15,7 @@ import { markLanes, markLanesHeight } from './mark-lanes.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import { type Operations, type OutcomeName, outcomes } from './operations.ts';
 import { processName } from './process-names.ts';
-import type { Rows } from './rows.ts';
+import { maxRows, type Rows } from './rows.ts';
 import { type TimelineScale, timelineScale, type Window } from './timeline-scale.ts';
 
 export interface TimelineView extends Window {
@@ -30,7 +30,6 @@ export interface TimelineView extends Window {
   readonly framed?: Window;
 }
 
-export const maxRows = 40;
 /** More operations than this are drawn as columns of pixels. */
 const maxBars = 800;
 const columnWidth = 2;

@@ -2,13 +2,13 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { durationText, momentText } from '../../../checkers/time-text.ts';
+import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import type { NodeLog } from '../../../harness/run-directory/watched-nodes.ts';
 import {
   historyBegan,
   type LogWindow,
   logWindows,
   maxWholeLines,
-  shownViolations,
   timedViolations,
 } from '../../model/logs/node-logs.ts';
 import { operationNumber } from '../../model/operations/operation-numbers.ts';
@@ -21,8 +21,8 @@ import { swatch } from '../pictures/fault-bands.ts';
 import type { RunView } from '../run-view.ts';
 import { numbers, table } from '../table.ts';
 
-/** A simulated run can have thousands. */
-const maxSteps = 500;
+/** Of faults, and of violations. A simulated run can have thousands. */
+const maxMarkers = 500;
 
 interface Row {
   readonly time: number;
@@ -32,7 +32,7 @@ interface Row {
 
 /** Undefined if no node logged anything. */
 export function nodeLogs({ run, actions }: RunView): Html | undefined {
-  const { history, result, watched } = run;
+  const { watched } = run;
   const { logs = [], messages = [] } = watched ?? {};
   const windows = logWindows(run);
   const written = logs.filter(({ lines, isWhole }) => isWhole !== true || lines.length > 0);
@@ -41,13 +41,13 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
   const lines: Row[] = logs.flatMap(({ node, lines: own }) =>
     own.map(({ time, skewMs, text }) => ({
       time,
-      who: html`<span class="whole">${prose(shortened(node, 40))}</span>`,
+      who: nodeName(node),
       what: html`<code class="log"><bdi>${shortened(text, 500)}</bdi></code>${skewMs === undefined ? undefined : html` <span class="quiet">(clock ${durationText(Math.abs(skewMs) * 1e6)} ${skewMs < 0 ? 'behind' : 'ahead'})</span>`}`,
     })),
   );
   const messageRows: Row[] = messages.map(({ from, to, time, arrived, text }) => ({
     time,
-    who: html`<span class="whole">${prose(shortened(`${from} → ${to}`, 40))}</span>`,
+    who: html`<span class="whole">${nodeName(from)} → ${nodeName(to)}</span>`,
     what: html`${arrived === undefined ? html`<strong class="bad-text">lost</strong> ` : undefined}<code class="log"><bdi>${text}</bdi></code>${arrived === undefined ? undefined : html` <span class="quiet">(arrived after ${durationText(arrived - time)})</span>`}`,
   }));
   const steps: Row[] = actions
@@ -57,23 +57,10 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
       who: 'nemesis',
       what: html`${band && swatch(band.colour)} <strong>${prose(shortened(f, 60))}</strong> ${prose(shortened(target, 200))}${status === 'applied' ? '' : ` (${status})`}`,
     }));
-  const incident = (result.counterexamples ?? []).slice(0, 1).map((counterexample) => {
-    const { id, time } = incidentOf(history, counterexample);
-    return {
-      time,
-      sentence: `${counterexampleTitle(counterexample)}: operation ${operationNumber(history, id)} completed`,
-    };
-  });
-  const violations: Row[] = [...incident, ...timedViolations(run).slice(0, shownViolations)].map(
-    ({ time, sentence }) => ({
-      time,
-      who: html`<strong class="bad-text whole">violation</strong>`,
-      what: html`<strong class="bad-text">${prose(shortened(sentence, 300))}</strong>`,
-    }),
-  );
-  const rows = [...lines, ...messageRows, ...steps.slice(0, maxSteps), ...violations].sort(
-    (a, b) => a.time - b.time,
-  );
+  const violations = violationRows(run);
+  const markers = [...steps.slice(0, maxMarkers), ...violations.slice(0, maxMarkers)];
+  const unmarked = steps.length + violations.length - markers.length;
+  const rows = [...lines, ...messageRows, ...markers].sort((a, b) => a.time - b.time);
   const leftOut = logs.reduce((sum, log) => sum + log.leftOut, 0);
   const files = html`The log files are in the run directory, for example ${code((written[0] ?? logs[0])?.file ?? '')}.`;
   if (windows.length + lines.length + messageRows.length === 0)
@@ -91,19 +78,41 @@ ${folded(
       who,
       what,
     ]),
-    { limit: 2 * maxWholeLines, captioned: false },
+    { limit: 2 * maxWholeLines + maxMarkers, captioned: false },
   ),
   true,
 )}
-${leftOut > 0 ? html`<p class="quiet">${countText(leftOut)} more lines from that period are in the log files.</p>` : undefined}`;
+${leftOut > 0 ? html`<p class="quiet">${countText(leftOut)} more lines from that period are in the log files.</p>` : undefined}
+${unmarked > 0 ? html`<p class="quiet">${countText(unmarked)} more faults or violations are not marked.</p>` : undefined}`;
+}
+
+/** The page's script filters the rows by these names. */
+function nodeName(node: string): Html {
+  return html`<span class="whole" data-node="${shortened(node, 200)}">${prose(shortened(node, 40))}</span>`;
+}
+
+function violationRows(run: TestRun): Row[] {
+  const { history, result } = run;
+  const incidents = (result.counterexamples ?? []).map((counterexample) => {
+    const { id, time } = incidentOf(history, counterexample);
+    return {
+      time,
+      sentence: `${counterexampleTitle(counterexample)}: operation ${operationNumber(history, id)} completed`,
+    };
+  });
+  return [...incidents, ...timedViolations(run)].map(({ time, sentence }) => ({
+    time,
+    who: html`<strong class="bad-text whole">violation</strong>`,
+    what: html`<strong class="bad-text">${prose(shortened(sentence, 300))}</strong>`,
+  }));
 }
 
 function scopeText(logs: readonly NodeLog[], windows: readonly LogWindow[]): string {
   const long = [...new Set(logs.filter(({ isWhole }) => isWhole !== true).map(({ node }) => node))];
   const merged = 'interleaved with faults and violations';
-  if (long.length === 0) return `Node logs of the whole run, ${merged}.`;
+  if (long.length === 0) return `This page holds the node logs of the whole run, ${merged}.`;
   const times = windows.map(({ from, to }) => `${momentText(from, 1)} to ${momentText(to, 1)}`).join(', ');
-  if (logs.every(({ isWhole }) => isWhole !== true)) return `Node logs from ${times}, ${merged}.`;
+  if (logs.every(({ isWhole }) => isWhole !== true)) return `This page holds the node logs from ${times}, ${merged}.`;
   const rest = windows.length === 0 ? 'are left out' : `are shown only from ${times}`;
   return `Node logs, ${merged}. The long ones, of ${shortened(long.join(', '), 200)}, ${rest}.`;
 }

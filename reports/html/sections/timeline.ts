@@ -2,8 +2,8 @@
 // picture movable and searchable.
 
 import { countText } from '../../text/safe-text.ts';
-import { rowsBy } from '../../timeline/rows.ts';
-import { maxRows, timelinePicture } from '../../timeline/timeline-picture.ts';
+import { maxRows, rowsBy } from '../../timeline/rows.ts';
+import { timelinePicture } from '../../timeline/timeline-picture.ts';
 import { type Window, windowAround } from '../../timeline/timeline-scale.ts';
 import { type Html, html } from '../escape.ts';
 import { outcomeLegend } from '../legend.ts';
