@@ -12,6 +12,8 @@ import type { KeyHistory } from './key-history.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import type { Operations } from './operations.ts';
 import { processName } from './process-names.ts';
+import { maxRows } from './rows.ts';
+import { threadsOf } from './threads.ts';
 
 const rowHeight = 34;
 const barHeight = 20;
@@ -41,10 +43,9 @@ export function keyPicture(
   matches: (op: number) => boolean,
 ): KeyPicture {
   const { operations, shown } = history;
-  const { threads, spans } = operations.data;
-  // A thread continues under a new process number after an unknown outcome.
-  const threadOf = (op: number): number =>
-    operations.columns.process[op]! % (threads > 0 ? threads : Infinity);
+  const { spans } = operations.data;
+  const threads = threadsOf(operations, maxRows);
+  const threadOf = (op: number): number => threads[op] as number;
   const rows = [...new Set(shown.map(threadOf))].sort((a, b) => a - b);
   const bars = shown.map(
     (op): Bar => ({

@@ -109,6 +109,19 @@ describe('rows', () => {
     expect(names(100)).toEqual(['process 3']);
     expect(names(0)).toEqual(['process 3', 'process 103']);
   });
+
+  it('are shared by processes that follow each other, if a file has more of them than fit', () => {
+    // Three clients, whose calls overlap and all have an unknown outcome.
+    const ops = [...Array(90).keys()]
+      .flatMap((process): NewOp[] => [
+        { f: 'read', process, type: 'invoke', time: 10 * process },
+        { f: 'read', process, type: 'info', time: 10 * process + 25 },
+      ])
+      .sort((a, b) => a.time - b.time);
+    const { row, lanes } = rowsBy('thread', shipped(runOf(History.of(ops), { plan: { concurrency: 0 } })));
+    expect([...row]).toEqual([...Array(90).keys()].map((process) => process % 3));
+    expect(lanes).toBe(1);
+  });
 });
 
 describe('the search', () => {

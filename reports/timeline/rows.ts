@@ -1,6 +1,7 @@
 // Assigns operations to the rows of the timeline, and to lanes within a row if they overlap.
 
 import type { Operations } from './operations.ts';
+import { threadsOf } from './threads.ts';
 
 export const rowKinds = ['thread', 'key', 'node'] as const;
 export type RowKind = (typeof rowKinds)[number];
@@ -22,11 +23,7 @@ export interface Rows {
 /** Rows with operations of the first violation come first, so that they are next to each other. */
 export function rowsBy(kind: RowKind, operations: Operations): Rows {
   const { columns, data } = operations;
-  // A thread continues under a new process number after an unknown outcome.
-  const groups = Int32Array.from(columns[kind === 'thread' ? 'process' : kind]);
-  if (kind === 'thread' && data.threads > 0) {
-    for (let op = 0; op < groups.length; op++) groups[op]! %= data.threads;
-  }
+  const groups = kind === 'thread' ? threadsOf(operations, maxRows) : Int32Array.from(columns[kind]);
   const violated = new Set((data.violations[0]?.operations ?? []).map((op) => groups[op]));
   const order = [...new Set(groups)].sort(
     (a, b) => Number(violated.has(b)) - Number(violated.has(a)) || (kind === 'thread' ? a - b : 0),

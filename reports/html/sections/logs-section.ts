@@ -112,7 +112,8 @@ function scopeText(logs: readonly NodeLog[], windows: readonly LogWindow[]): str
   const merged = 'interleaved with faults and violations';
   if (long.length === 0) return `This page holds the node logs of the whole run, ${merged}.`;
   const times = windows.map(({ from, to }) => `${momentText(from, 1)} to ${momentText(to, 1)}`).join(', ');
-  if (logs.every(({ isWhole }) => isWhole !== true)) return `This page holds the node logs from ${times}, ${merged}.`;
+  if (logs.every(({ isWhole }) => isWhole !== true))
+    return `This page holds the node logs from ${times}, ${merged}.`;
   const rest = windows.length === 0 ? 'are left out' : `are shown only from ${times}`;
   return `Node logs, ${merged}. The long ones, of ${shortened(long.join(', '), 200)}, ${rest}.`;
 }

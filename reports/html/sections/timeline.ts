@@ -22,7 +22,7 @@ export function timeline(view: RunView): Html {
   return html`<div id="explorer">${scrolling('Timeline', timelinePicture(operations, { ...shown, rows }))}</div>
 ${rows.names.length <= maxRows ? undefined : html`<p id="explorer-row-count" class="quiet">Rows 1 to ${maxRows} of ${countText(rows.names.length)}</p>`}
 ${outcomeLegend(violations.length > 0, wrong)}
-<p class="quiet">A + in the name of a row means that the client also had other process numbers, or called other nodes.</p>
+<p class="quiet">A + in the name of a row means that the row also has other processes, or calls to other nodes.</p>
 <div id="whole-run"${isWhole ? html` hidden` : undefined}><h3>Whole run</h3>
 ${scrolling('Whole run', timelinePicture(operations, { ...whole, rows, framed: shown }))}</div>
 ${
