@@ -1,5 +1,6 @@
 // The controls above the timeline: search, rows and buttons.
 
+import { keyText, maxListedKeyLength } from '../text/operation-text.ts';
 import { type RowKind, rowKinds } from '../timeline/rows.ts';
 import { button, createElement, labelled, showValue } from './elements.ts';
 import type { TimelineState } from './timeline-state.ts';
@@ -77,7 +78,8 @@ function keySelect(state: TimelineState): { element: HTMLSelectElement; update: 
     const key = operations.key(op);
     const known = options.get(key);
     if (known !== undefined) return known;
-    const option = createElement('option', { value: String(op) }, key?.slice(0, 30) ?? '(no key)');
+    const name = key === undefined ? '(no key)' : keyText(key, maxListedKeyLength);
+    const option = createElement('option', { value: String(op) }, name);
     options.set(key, option);
     return element.appendChild(option);
   };

@@ -140,6 +140,7 @@ pre{margin:8px 0;padding:12px 14px;background:var(--sunken);border-radius:8px;wh
 code.log{background:none;padding:0;white-space:pre-wrap;font-size:12.5px}
 .tools{display:flex;flex-wrap:wrap;gap:8px 10px;align-items:center;margin:4px 0 10px;font-size:14px}
 .tool{display:inline-flex;align-items:center;gap:8px;white-space:nowrap}
+.tool,.tool select{min-width:0;max-width:100%}
 .tool.wide{flex:1 1 330px;min-width:0}
 .tool input[type=search]{flex:1 1 auto;min-width:0}
 .tools input,.tools select,button{font:inherit;color:var(--text);background:var(--surface);border:1px solid var(--border);border-radius:7px;padding:4px 10px}
@@ -155,7 +156,7 @@ button:hover{background:var(--sunken)}
 #key-state{min-height:3.1em;font-weight:400}
 [hidden]{display:none!important}
 #explorer-table .scroll{max-height:26rem;overflow-y:auto}
-#logs .scroll{max-height:36rem;overflow-y:auto}
+#logs .scroll{max-height:36rem;overflow-y:auto;position:relative}
 #logs th:last-child{width:100%}
 html[data-ready] #whole-run .scroll{touch-action:none;cursor:crosshair}
 html[data-ready] [data-over-time] svg{cursor:crosshair;user-select:none}
@@ -210,6 +211,11 @@ table{width:auto;min-width:100%}
 .statuses .stacked td::before{content:none}
 .statuses .stacked td:nth-child(n+3){grid-column:1/-1;color:var(--muted)}
 .stacked .whole,.sides .whole{white-space:normal}
+#logs table,#logs tbody{display:block}
+#logs thead{display:none}
+#logs tr{display:flex;flex-wrap:wrap;column-gap:12px;padding:6px 0;border-bottom:1px solid var(--border)}
+#logs td{padding:0;border:0;min-width:0}
+#logs td:last-child{flex-basis:100%}
 .sides table{width:100%;table-layout:fixed}
 .sides th{white-space:normal;overflow-wrap:anywhere}
 }

@@ -51,5 +51,7 @@ describe('operations as labels', () => {
 
   it('keys have no quotes if they are unambiguous', () => {
     expect([keyText('k17'), keyText('a b'), keyText('')]).toEqual(['k17', '"a b"', '""']);
+    expect(keyText('customer/eu-west/account-balance-000000000017', 20)).toBe('customer/…0000000017');
+    expect(keyText('😀'.repeat(20), 8)).toBe('"😀…😀😀"');
   });
 });

@@ -4,7 +4,7 @@ import type { Call, Operation, Outcome } from '../../checkers/history/operation.
 import { canonicalJson, type Json } from '../../checkers/json.ts';
 import { readableJson } from '../../checkers/readable-json.ts';
 import { kvArgumentText, kvReplyText } from './kv-text.ts';
-import { safeText, shortened } from './safe-text.ts';
+import { safeText, shortened, withoutMiddle } from './safe-text.ts';
 
 /** A value as JSON with at most about `limit` characters. `undefined` is an absent key. */
 export function valueText(value: Json | undefined, limit = 40): string {
@@ -19,9 +19,13 @@ export function valueText(value: Json | undefined, limit = 40): string {
   return safeText(shortened(readableJson(value), limit));
 }
 
-/** A key within a sentence: without quotes if it is a plain word. */
+/** Lists of keys have room for this many characters of each. */
+export const maxListedKeyLength = 200;
+
+/** A key within a sentence: without quotes if it is a plain word, and without its middle if it is long. */
 export function keyText(key: string, limit = 40): string {
-  return /^[\w.:/-]+$/.test(key) && key.length <= limit ? key : valueText(key, limit);
+  const short = withoutMiddle(key, limit);
+  return /^[\w.:/-]+$/.test(key) ? short : safeText(JSON.stringify(short));
 }
 
 export type DescribedOperation = Pick<Operation, 'call' | 'result'>;

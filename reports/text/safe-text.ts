@@ -44,6 +44,15 @@ export function shortened(text: string, limit: number): string {
   return `${text.slice(0, end)}… (${countText(text.length)} characters)`;
 }
 
+/** At most `limit` characters from both ends of a name, since similar names often differ only at the end. */
+export function withoutMiddle(name: string, limit: number): string {
+  if (name.length <= limit) return name;
+  const headLength = Math.floor((limit - 1) / 2);
+  const head = name.slice(0, headLength).replace(/[\ud800-\udbff]$/, '');
+  const tail = name.slice(name.length - (limit - 1 - headLength)).replace(/^[\udc00-\udfff]/, '');
+  return `${head}…${tail}`;
+}
+
 /** `12480` as `12,480`. */
 export function countText(count: number): string {
   return String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ',');

@@ -7,10 +7,11 @@ import { plural } from '../../checkers/plural.ts';
 import { momentText } from '../../checkers/time-text.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { type Color, paint } from '../html/palette.ts';
-import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
+import { faultBands, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, frame, pathData, place, timeGrid } from '../html/pictures/time-axis.ts';
 import { deadlineMark, violationMarks, wrongBand } from '../html/pictures/violation-marks.ts';
 import { keyText } from '../text/operation-text.ts';
+import { withoutMiddle } from '../text/safe-text.ts';
 import { markLanes, markLanesHeight } from './mark-lanes.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import { type Operations, type OutcomeName, outcomes } from './operations.ts';
@@ -106,7 +107,7 @@ function rowTitles({ scale, top, rowHeight }: Layout, names: readonly string[]):
 <g text-anchor="end" font-size="${size}" ${paint({ fill: 'text' })}>${names.map((name, i) =>
     rowHeight < 9
       ? undefined
-      : html`<text x="${scale.left - 8}" y="${place(top + (i + 0.5) * rowHeight + size / 3)}">${svgProse(fitting(name, titleRoom(scale)))}</text>`,
+      : html`<text x="${scale.left - 8}" y="${place(top + (i + 0.5) * rowHeight + size / 3)}">${svgProse(withoutMiddle(name, titleRoom(scale)))}</text>`,
   )}</g>`;
 }
 

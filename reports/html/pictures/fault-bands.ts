@@ -83,18 +83,14 @@ function shade(span: Band, placement: BandPlacement): Html {
   return html`<rect x="${x}" y="${placement.top}" width="${width}" height="${placement.bottom - placement.top}" fill="${colour}" fill-opacity="0.1"/><path d="M${x} ${placement.top}V${placement.bottom}M${place(x + width)} ${placement.top}V${placement.bottom}" stroke="${colour}" stroke-opacity="0.35" fill="none"/>`;
 }
 
-/** The longest label that fits: `kill n2 n5`, `n2 n5`, `n2,5`, `2 nodes` or `n2+1`. */
+/** The longest label that fits: `kill n2 n5`, `n2 n5`, `n2,5` or `2 nodes`. */
 function laneLabel({ name, targets, from, to }: Band, placement: BandPlacement): string {
   const room = (placement.x(to) - placement.x(from) - 4) / characterWidth;
-  const [first, ...others] = targets;
-  const shorter =
-    first === undefined
-      ? []
-      : [
-          targets.join(' '),
-          targets.join(',').replaceAll(/,n(?=\d)/g, ','),
-          ...(others.length === 0 ? [] : [`${targets.length} nodes`, `${first}+${others.length}`]),
-        ];
+  const shorter = [
+    targets.join(' '),
+    targets.join(',').replaceAll(/,n(?=\d)/g, ','),
+    ...(targets.length > 1 ? [`${targets.length} nodes`] : []),
+  ];
   return [[name, ...targets].join(' '), ...shorter].find((label) => label.length <= room) ?? '';
 }
 

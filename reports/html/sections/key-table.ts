@@ -3,7 +3,7 @@
 import { momentText } from '../../../checkers/time-text.ts';
 import { keyVerdicts } from '../../model/operations/key-verdicts.ts';
 import { type KeyCounts, shareText } from '../../model/operations/run-facts.ts';
-import { keyText } from '../../text/operation-text.ts';
+import { keyText, maxListedKeyLength } from '../../text/operation-text.ts';
 import { countText } from '../../text/safe-text.ts';
 import { code, type Html, html } from '../escape.ts';
 import { badge, validityLooks } from '../icons.ts';
@@ -22,7 +22,7 @@ export function keyTable({ facts, run }: RunView): Html | undefined {
     keys.map((counts) => {
       const validity = verdicts.get(counts.key);
       return [
-        code(keyText(counts.key)),
+        code(keyText(counts.key, maxListedKeyLength)),
         validity === undefined
           ? html`<span class="quiet">not checked</span>`
           : badge(validityLooks[validity]),
