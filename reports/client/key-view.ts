@@ -1,6 +1,7 @@
 // The key view of the timeline: the operations on one key with their linearization points, and the state on hover.
 
 import { html } from '../html/escape.ts';
+import { keyText, maxListedKeyLength } from '../text/operation-text.ts';
 import { countText } from '../text/safe-text.ts';
 import { KeyHistory } from '../timeline/key-history.ts';
 import { keyPicture } from '../timeline/key-picture.ts';
@@ -13,7 +14,6 @@ export class KeyView {
   readonly element = createElement('div', { id: 'key-view', hidden: '' });
   readonly #state: TimelineState;
   readonly #caption = createElement('div');
-  readonly #row = createElement('div', { class: 'key-view' });
   readonly scroller = createElement('div', {
     class: 'scroll',
     tabindex: '0',
@@ -23,11 +23,11 @@ export class KeyView {
   });
   readonly #status = createElement('p', { id: 'key-state', class: 'selection', role: 'status' });
   #history: KeyHistory | undefined;
+  #drawnSelection: number | undefined;
 
   constructor(state: TimelineState) {
     this.#state = state;
-    this.#row.append(createElement('span'), this.scroller);
-    this.element.append(this.#caption, this.#row, this.#status);
+    this.element.append(this.#caption, this.scroller, this.#status);
     this.scroller.addEventListener('pointerover', (event) =>
       this.#showDescription(operationAt(event) ?? state.selected),
     );
@@ -37,18 +37,23 @@ export class KeyView {
 
   draw(): void {
     const { operations, isKeyView, selected, search } = this.#state;
+    const scrolledTo = this.#drawnSelection;
+    this.#drawnSelection = isKeyView ? selected : undefined;
     this.element.hidden = !isKeyView;
     if (!isKeyView || selected === undefined) return;
     const history = (this.#history = new KeyHistory(operations, selected));
-    const { names, picture } = keyPicture(history, selected, search.holds);
     redraw(this.#caption, caption(history));
-    this.#row.firstElementChild?.replaceWith(parseElement(names));
-    this.scroller.replaceChildren(parseElement(picture));
+    redraw(this.scroller, parseElement(keyPicture(history, selected, search.holds)));
     this.#showDescription(selected);
-    const frame = this.scroller.getBoundingClientRect();
+    if (selected !== scrolledTo) this.#scrollToSelection();
+  }
+
+  #scrollToSelection(): void {
+    const { right } = this.scroller.getBoundingClientRect();
+    const left = this.scroller.querySelector('.row-names svg')?.getBoundingClientRect().right ?? 0;
     const bar = this.scroller.querySelector('[data-selected]')?.getBoundingClientRect();
-    if (bar !== undefined && (bar.left < frame.left || bar.right > frame.right))
-      this.scroller.scrollLeft += bar.left - frame.left - Math.max(8, 0.7 * (frame.width - bar.width));
+    if (bar !== undefined && (bar.left < left || bar.right > right))
+      this.scroller.scrollLeft += bar.left - left - Math.max(8, 0.7 * (right - left - bar.width));
   }
 
   #showDescription(op: number | undefined): void {
@@ -67,11 +72,13 @@ function operationAt({ target }: Event): number | undefined {
 }
 
 function caption(history: KeyHistory): Element {
-  const { operations, linearization, shown, total } = history;
+  const { operations, key, linearization, shown, total } = history;
   const sentences = [
+    key !== undefined && `Key ${keyText(key, maxListedKeyLength)}.`,
     'Events are in order, not to scale; rejected operations are omitted.',
     shown.length < total && `Showing ${countText(shown.length)} of ${countText(total)} operations.`,
-    linearization !== undefined && 'Dots are linearization points; select an operation or hover over it to see the state.',
+    linearization !== undefined &&
+      'Dots are linearization points; select an operation or hover over it to see the state.',
     (linearization?.illegal.length ?? 0) > 0 &&
       'Operations with a cross cannot be linearized and are skipped.',
     linearization?.isComplete === false &&

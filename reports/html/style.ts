@@ -94,6 +94,7 @@ ul.plain,.warnings{list-style:none;margin:2px 0;padding:0}
 .scroll:focus-visible,a:focus-visible,summary:focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 .picture{display:block;height:auto;max-width:none}
 .picture.fit{width:100%;min-width:820px}
+.scroll:has(>.pinned){scroll-padding-left:9rem}
 .pinned{display:grid;width:max-content;min-width:100%}
 .pinned>*{grid-area:1/1}
 .pinned>.row-names{position:sticky;left:0;width:0;pointer-events:none}
@@ -149,10 +150,7 @@ button:disabled,button[aria-disabled=true]{opacity:.5;cursor:default}
 button:hover{background:var(--sunken)}
 :is(button,input,select):focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 #explorer-timeline{touch-action:pan-y;cursor:grab;user-select:none}
-.key-view{display:flex;align-items:flex-start;margin:8px 0}
-.key-view>svg{flex:none}
-.key-view .scroll{margin:0;min-width:0}
-.key-view [data-op]:hover>path:first-of-type{stroke-width:3}
+#key-view [data-op]:hover>path:first-of-type{stroke-width:3}
 #key-state{min-height:3.1em;font-weight:400}
 [hidden]{display:none!important}
 #explorer-table .scroll{max-height:26rem;overflow-y:auto}

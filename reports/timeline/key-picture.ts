@@ -6,7 +6,14 @@ import { momentText } from '../../checkers/time-text.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { paint } from '../html/palette.ts';
 import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
-import { drawing, gridLines, pathData, place } from '../html/pictures/time-axis.ts';
+import {
+  drawing,
+  gridLines,
+  pathData,
+  place,
+  rowNamesBackground,
+  withRowNames,
+} from '../html/pictures/time-axis.ts';
 import { cross } from '../html/pictures/violation-marks.ts';
 import type { KeyHistory } from './key-history.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
@@ -31,17 +38,11 @@ interface Bar {
   to: number;
 }
 
-export interface KeyPicture {
-  /** The row names, which do not scroll. */
-  readonly names: Html;
-  readonly picture: Html;
-}
-
 export function keyPicture(
   history: KeyHistory,
   selected: number | undefined,
   matches: (op: number) => boolean,
-): KeyPicture {
+): Html {
   const { operations, shown } = history;
   const { spans } = operations.data;
   const threads = threadsOf(operations, maxRows);
@@ -56,7 +57,12 @@ export function keyPicture(
       to: 0,
     }),
   );
-  const events = placeEvents(bars, operations);
+  const titles = rows.map((thread) => {
+    const own = shown.filter((op) => threadOf(op) === thread);
+    return fitting(processName(operations, own, selected, maxNameLength) ?? '', maxNameLength);
+  });
+  const namesWidth = 14 + nameCharacterWidth * Math.max(10, ...titles.map(({ length }) => length));
+  const events = placeEvents(bars, operations, namesWidth);
   const width = Math.ceil(Math.max(...bars.map(({ to }) => to))) + 40;
   const [first = 0, last = 0] = [events[0]?.nanos, events.at(-1)?.nanos];
   const bands = spans
@@ -68,31 +74,30 @@ export function keyPicture(
   const x = (nanos: number): number => events.find((event) => event.nanos >= nanos)?.x ?? width;
   let labeled = -Infinity;
   const marks = events.flatMap((event) => {
-    if (event.x < Math.max(30, labeled + timeLabelGap)) return [];
+    if (event.x < Math.max(namesWidth + 30, labeled + timeLabelGap)) return [];
     labeled = event.x;
     return [{ x: event.x, text: momentText(event.nanos) }];
   });
   const content = html`${gridLines(marks, { top, bottom, width })}
-${faultBands(bands, { left: 0, right: width, top: 2, bottom, x })}
+${faultBands(bands, { left: namesWidth, right: width, top: 2, bottom, x })}
 ${linearizationLine(history, bars, y)}
 ${bars.map((bar) => barPicture(history, bar, y(bar.row), bar.op === selected, !matches(bar.op)))}`;
   const lanes = [...new Set(bands.map(({ name }) => name))];
-  const titles = rows.map((thread) => {
-    const own = shown.filter((op) => threadOf(op) === thread);
-    return fitting(processName(operations, own, selected, maxNameLength) ?? '', maxNameLength);
-  });
-  const namesWidth = 14 + nameCharacterWidth * Math.max(10, ...titles.map(({ length }) => length));
   const name = (text: string, at: number): Html =>
     html`<text x="${namesWidth - 8}" y="${at}">${svgProse(text)}</text>`;
-  const names = html`<g text-anchor="end" font-size="11" ${paint({ fill: 'text' })}>${lanes.map((text, lane) => name(text, 15 + lane * 18))}${titles.map((title, row) => name(title, y(row) + 4))}</g>`;
-  return {
-    names: drawing('Row names', namesWidth, bottom + 24, names),
-    picture: drawing(`${plural(bars.length, 'operation')} in event order`, width, bottom + 24, content),
-  };
+  const names = html`${rowNamesBackground(namesWidth, 0, bottom + 24)}<g text-anchor="end" font-size="11" ${paint({ fill: 'text' })}>${lanes.map((text, lane) => name(text, 15 + lane * 18))}${titles.map((title, row) => name(title, y(row) + 4))}</g>`;
+  return withRowNames(
+    drawing(`${plural(bars.length, 'operation')} in event order`, width, bottom + 24, content),
+    drawing('Row names', namesWidth, bottom + 24, names),
+  );
 }
 
 /** Sets the ends of the bars, and returns all events from left to right. */
-function placeEvents(bars: readonly Bar[], operations: Operations): { nanos: number; x: number }[] {
+function placeEvents(
+  bars: readonly Bar[],
+  operations: Operations,
+  left: number,
+): { nanos: number; x: number }[] {
   // Times can be equal, so events are ordered by their index in the history.
   const { step, span } = operations.columns;
   let index = 0;
@@ -106,7 +111,7 @@ function placeEvents(bars: readonly Bar[], operations: Operations): { nanos: num
         : [invocation];
     })
     .sort((a, b) => a.at - b.at);
-  let x = 0;
+  let x = left;
   return events.map(({ bar, isEnd }) => {
     x += eventGap;
     if (isEnd) bar.to = x = Math.max(x, bar.to);

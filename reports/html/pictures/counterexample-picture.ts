@@ -12,7 +12,7 @@ import { type Html, html, svgProse } from '../escape.ts';
 import { operationAddress } from '../operation-links.ts';
 import { type Color, paint } from '../palette.ts';
 import { faultBands, fitting, lanesHeight } from './fault-bands.ts';
-import { forEachScreen, linkedPicture, place } from './time-axis.ts';
+import { forEachScreen, linkedPicture, place, rowNamesBackground } from './time-axis.ts';
 import { cross } from './violation-marks.ts';
 
 interface Layout {
@@ -129,7 +129,7 @@ ${arrow(bars, counterexample, arrowFrom)}`;
   );
   return linkedPicture(label, width, bottom + 30, content, isNarrow, {
     width: isNarrow ? narrowNamesWidth : gutter,
-    content: html`<g stroke-width="4" stroke-linejoin="round" paint-order="stroke" ${paint({ stroke: 'surface' })}>${names}</g>`,
+    content: html`${isNarrow ? undefined : rowNamesBackground(gutter, top, bottom)}<g stroke-width="4" stroke-linejoin="round" paint-order="stroke" ${paint({ stroke: 'surface' })}>${names}</g>`,
   });
 }
 

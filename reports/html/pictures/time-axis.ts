@@ -166,7 +166,17 @@ export function linkedPicture(
   const main = drawing(label, width, height, content, { scale, role: 'group' });
   if (rowNames === undefined) return scrolling(label, main);
   const names = drawing('Row names', rowNames.width, height, rowNames.content, { scale });
-  return scrolling(label, html`<div class="pinned">${main}<div class="row-names">${names}</div></div>`);
+  return scrolling(label, withRowNames(main, names));
+}
+
+/** `names` lies over the left edge of `main`, which must leave room for it, and stays in place while that scrolls. */
+export function withRowNames(main: Html, names: Html): Html {
+  return html`<div class="pinned">${main}<div class="row-names">${names}</div></div>`;
+}
+
+/** The background of row names, which hides the bars that scroll behind them. */
+export function rowNamesBackground(width: number, top: number, bottom: number): Html {
+  return html`<rect y="${top}" width="${place(width)}" height="${bottom - top}" ${paint({ fill: 'surface' })}/>`;
 }
 
 function scaleFor(width: number): number {
