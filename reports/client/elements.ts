@@ -43,7 +43,8 @@ export function showValue(control: HTMLInputElement | HTMLSelectElement, value: 
 /** Replaces the children of `host` if they differ. A link or a scrolling area that had the focus passes it to its successor. */
 export function redraw(host: HTMLElement, ...children: readonly Node[]): void {
   const old = host.childNodes;
-  if (old.length === children.length && children.every((child, i) => child.isEqualNode(old[i] ?? null))) return;
+  if (old.length === children.length && children.every((child, i) => child.isEqualNode(old[i] ?? null)))
+    return;
   const focused = host.contains(document.activeElement) ? document.activeElement : null;
   host.replaceChildren(...children);
   if (focused === null) return;

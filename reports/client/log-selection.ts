@@ -46,7 +46,9 @@ export function selectLogRows(rows: readonly LogRow[], { range, node, search }: 
   const conditions = [
     ...(node === '' ? [] : [`for ${node}`]),
     ...(words.length === 0 ? [] : [`matching “${search.trim()}”`]),
-    ...(range === undefined ? [] : [`from ${momentText(range.from * 1000)} to ${momentText(range.to * 1000)}`]),
+    ...(range === undefined
+      ? []
+      : [`from ${momentText(range.from * 1000)} to ${momentText(range.to * 1000)}`]),
   ].join(' ');
   const count = `${countText(shown.length)} of ${countText(rows.length)} rows`;
   const description = isWidened

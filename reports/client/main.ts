@@ -10,6 +10,7 @@ import { addDownloadButtons } from './downloads.ts';
 import { createElement } from './elements.ts';
 import { Explorer } from './explorer.ts';
 import { addLogFilter } from './log-filter.ts';
+import { addPrintStrips, removePrintStrips } from './print-strips.ts';
 import { addRangeBar } from './range-bar.ts';
 import { addTimePictures } from './time-pictures.ts';
 import { TimelineState } from './timeline-state.ts';
@@ -70,6 +71,11 @@ async function main(): Promise<void> {
   const state = new ViewState();
   const timeline = await addTimeline(state);
   addLogFilter(state);
+  addEventListener('beforeprint', () => {
+    state.flush();
+    addPrintStrips();
+  });
+  addEventListener('afterprint', removePrintStrips);
   document.documentElement.dataset['ready'] = String(Math.round(performance.now()));
   // Last, because it scrolls to a section, and all of the above can move that.
   connectAddressBar(state, (named) => timeline?.reveal(named));

@@ -34,7 +34,9 @@ export class ReaderPlace {
   restore({ at, open = [], closed = [] }: Place): void {
     this.#at = at;
     for (const part of this.#parts)
-      part.element.open = this.#isOpenByDefault(part) ? !closed.includes(part.name) : open.includes(part.name);
+      part.element.open = this.#isOpenByDefault(part)
+        ? !closed.includes(part.name)
+        : open.includes(part.name);
   }
 
   /** Opens the element with this ID, and leaves all other parts as they are. */

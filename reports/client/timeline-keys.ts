@@ -35,7 +35,8 @@ export function bindKeys(host: HTMLElement, actions: Actions): void {
   host.addEventListener('keydown', (event) => {
     const isTyping = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;
     // Many layouts have brackets on AltGr, which Windows reports as Ctrl+Alt.
-    const isModified = (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState('AltGraph');
+    const isModified =
+      (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState('AltGraph');
     const action = actions[event.key];
     if (isTyping || isModified || action === undefined) return;
     event.preventDefault();

@@ -184,7 +184,10 @@ export class TimelineState {
     const range = this.#isWhole(window ?? this.#firstWindow) ? 'all' : window;
     if (selected !== undefined) return this.page.update({ op: this.operations.number(selected), range });
     const isDefault = range === 'all' && this.violations.length === 0;
-    this.page.update({ op: range === undefined ? noOperation : undefined, range: isDefault ? undefined : range });
+    this.page.update({
+      op: range === undefined ? noOperation : undefined,
+      range: isDefault ? undefined : range,
+    });
   }
 
   #firstRowFor(op: number | undefined): number {

@@ -229,25 +229,36 @@ svg{forced-color-adjust:none}
 }
 `;
 
+/** Print has what the screen has, without the controls. Whatever it leaves out, it names. */
 const print = `
 @media print{
 body{zoom:.7;background:var(--surface)}
 .page{padding:0;max-width:none}
-nav,.next,#range-bar,#saves,.tools,#explorer-operations,.copied button{display:none}
+nav,#saves,.tool,button,.scripted,.on-narrow,.strips+.scroll{display:none}
+.on-paper,.on-wide{display:revert}
+.tools{margin:0}
+#range-bar{position:static;translate:none;display:block;margin:4px 0;white-space:normal;font-weight:600}
 li,p,ul,ol{margin-top:2px;margin-bottom:2px}
 .below{display:block;margin:0}
 section,.banner{border:0;border-top:1px solid var(--border);border-radius:0;padding:8px 0;margin:0}
-.scroll,#logs .scroll{overflow:visible;max-height:none}
+.scroll,#logs .scroll,#explorer-table .scroll{overflow:visible;max-height:none}
 .picture,.picture.fit{width:auto;max-width:100%;min-width:0}
+.pinned{width:fit-content;min-width:0;max-width:100%}
+.strips .picture{margin-bottom:8px}
 pre{max-height:none}
 h2,h3,h4,caption{break-after:avoid}
 tr,.picture,.facts{break-inside:avoid}
-#whole-run{display:none}
 .cluster{display:block}
 .cluster>.picture{float:right;width:210px;margin:-60px 0 0 16px}
 .cluster ul{display:flex;flex-wrap:wrap;column-gap:28px}
 .guesses{clear:both}
-section:has(>.part:not([open])),details:not(.folded>details,[open]),.scripted{display:none}
+section:has(>.part){margin:0;border-radius:0}
+.part{padding:0}
+.part>summary{margin:0;padding:2px 0}
+details{margin:0}
+summary{color:var(--text)}
+details:not([open],.tests details)>summary::after{content:" (collapsed, not printed)";color:var(--muted);font-size:13px}
+.tests details::details-content{content-visibility:visible}
 *{print-color-adjust:exact;-webkit-print-color-adjust:exact}
 }
 `;
