@@ -159,7 +159,7 @@ button:hover{background:var(--sunken)}
 html[data-ready] #whole-run .scroll{touch-action:none;cursor:crosshair}
 html[data-ready] [data-over-time] svg{cursor:crosshair;user-select:none}
 .brush{fill:var(--accent);fill-opacity:.18;stroke:var(--accent)}
-#range-bar{position:fixed;bottom:12px;left:50%;translate:-50%;display:flex;gap:12px;align-items:center;padding:5px 6px 5px 14px;white-space:nowrap;font-size:14px;font-variant-numeric:tabular-nums;background:var(--surface);border:1px solid var(--accent);border-radius:10px}
+#range-bar{position:fixed;z-index:1;bottom:12px;left:50%;translate:-50%;display:flex;gap:12px;align-items:center;padding:5px 6px 5px 14px;white-space:nowrap;font-size:14px;font-variant-numeric:tabular-nums;background:var(--surface);border:1px solid var(--accent);border-radius:10px}
 [data-op]{cursor:pointer}
 .selection:empty{display:none}
 .selection{margin:6px 0;font-weight:600;overflow-wrap:anywhere}
