@@ -232,11 +232,12 @@ svg{forced-color-adjust:none}
 /** Print has what the screen has, without the controls. Whatever it leaves out, it names. */
 const print = `
 @media print{
-body{zoom:.7;background:var(--surface)}
+body{zoom:.7;line-height:1.3;background:var(--surface)}
 .page{padding:0;max-width:none}
-nav,#saves,.tool,button,.scripted,.on-narrow,.strips+.scroll{display:none}
+nav,#saves,.tools:has(.tool),button,.scripted,.on-narrow,.strips+.scroll,#whole-run .scroll{display:none}
 .on-paper,.on-wide{display:revert}
-.tools{margin:0}
+.quiet{max-width:none}
+h2,h3,.violation h3{margin:8px 0 4px}
 #range-bar{position:static;translate:none;display:block;margin:4px 0;white-space:normal;font-weight:600}
 li,p,ul,ol{margin-top:2px;margin-bottom:2px}
 .below{display:block;margin:0}
@@ -246,18 +247,21 @@ section,.banner{border:0;border-top:1px solid var(--border);border-radius:0;padd
 .pinned{width:fit-content;min-width:0;max-width:100%}
 .strips .picture{margin-bottom:8px}
 pre{max-height:none}
-h2,h3,h4,caption{break-after:avoid}
+h2,h3,h4,caption,#explorer>:first-child{break-after:avoid}
 tr,.picture,.facts{break-inside:avoid}
 .cluster{display:block}
 .cluster>.picture{float:right;width:210px;margin:-60px 0 0 16px}
 .cluster ul{display:flex;flex-wrap:wrap;column-gap:28px}
 .guesses{clear:both}
 section:has(>.part){margin:0;border-radius:0}
+section:has(>.part:not([open])){display:inline-block;width:24%;vertical-align:top}
+.part:not([open]) h2{font-size:13px}
 .part{padding:0}
 .part>summary{margin:0;padding:2px 0}
 details{margin:0}
 summary{color:var(--text)}
-details:not([open],.tests details)>summary::after{content:" (collapsed, not printed)";color:var(--muted);font-size:13px}
+details:not([open],.tests details)>summary::after,#whole-run h3::after{content:" (not printed)";color:var(--muted);font-size:12px;font-weight:400}
+#whole-run h3{margin:0;font-size:14px}
 .tests details::details-content{content-visibility:visible}
 *{print-color-adjust:exact;-webkit-print-color-adjust:exact}
 }
