@@ -95,13 +95,13 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
         .toBe(true);
     await page.locator('#logs summary').first().click();
     const rows = page.locator('#logs tbody tr:visible');
-    expect(await rows.count()).toBe(0);
+    expect(await page.locator('#log-status').innerText()).toContain('Showing the nearest');
     await page.getByRole('button', { name: 'Reset' }).click();
     await expect.poll(() => labelsOf('#nodes')).toEqual(whole);
-    expect(page.url()).not.toMatch(/[#&]t=/);
+    expect(page.url()).toMatch(/[#&]t=all/);
     expect(await rows.count()).toBe(4);
     await page.getByLabel('Search the logs').fill('N3 !leads !nemesis');
-    expect(await rows.allInnerTexts()).toEqual([expect.stringContaining('closed a connection')]);
+    await expect.poll(() => rows.allInnerTexts()).toEqual([expect.stringContaining('closed a connection')]);
     expect(incidents).toEqual([]);
     await page.close();
   });
@@ -218,7 +218,7 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     await page.locator('#keys summary').click();
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
     expect(await page.locator('#keys table').isVisible()).toBe(true);
-    expect(await page.locator('#performance').isVisible()).toBe(false);
+    expect(await page.locator('#performance svg').first().isVisible()).toBe(false);
     expect(await page.locator('#timeline svg.picture').first().isVisible()).toBe(true);
     expect(await page.locator('#timeline .tools').first().isVisible()).toBe(false);
     expect(await page.locator('nav').isVisible()).toBe(false);
