@@ -91,6 +91,7 @@ function nodeName(node: string): Html {
   return html`<span class="whole" data-node="${shortened(node, 200)}">${prose(shortened(node, 40))}</span>`;
 }
 
+/** Numbered in the order of the report, since the log has them in order of time. */
 function violationRows(run: TestRun): Row[] {
   const { history, result } = run;
   const incidents = (result.counterexamples ?? []).map((counterexample) => {
@@ -100,9 +101,9 @@ function violationRows(run: TestRun): Row[] {
       sentence: `${counterexampleTitle(counterexample)}: operation ${operationNumber(history, id)} completed`,
     };
   });
-  return [...incidents, ...timedViolations(run)].map(({ time, sentence }) => ({
+  return [...incidents, ...timedViolations(run)].map(({ time, sentence }, i) => ({
     time,
-    who: html`<strong class="bad-text whole">violation</strong>`,
+    who: html`<strong class="bad-text whole">violation ${i + 1}</strong>`,
     what: html`<strong class="bad-text">${prose(shortened(sentence, 300))}</strong>`,
   }));
 }
