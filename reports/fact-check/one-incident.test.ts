@@ -65,7 +65,7 @@ function expectOneIncident(run: TestRun): void {
     expect(text.match(/Faults (?:at|during|from)/g), label).toHaveLength(1);
   }
 
-  const marked = numbersIn(textOf(nodeLogs(view)?.markup));
+  const marked = numbersIn(textOf(/>violation 1<.*?<\/tr>/s.exec(nodeLogs(view)?.markup ?? '')?.[0]));
   expect(marked, label).toHaveLength(1);
   const drawn = proof.operations.find(({ id }) => operationNumber(history, id) === marked[0]);
   assert(drawn, label);
