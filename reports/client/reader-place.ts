@@ -32,6 +32,8 @@ export class ReaderPlace {
   }
 
   restore({ at, open = [], closed = [] }: Place): void {
+    // A redraw passes the focus on, which would count as a move back to the place that the reader has left.
+    if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
     this.#at = at;
     for (const part of this.#parts)
       part.element.open = this.#isOpenByDefault(part)

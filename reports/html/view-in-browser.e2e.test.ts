@@ -137,6 +137,10 @@ describeInBrowser("the reader's view", ({ open }) => {
     expect(await focused(page)).toBe(number);
     await page.goBack();
     await addressHas(new RegExp(`^${RegExp.escape(culprit)}&open=timeline.1$`));
+    await page.goBack();
+    await expect.poll(() => focused(page)).toBe('violation');
+    await page.goForward();
+    await expect.poll(() => focused(page)).toMatch(/^Operations on one key/);
     await page.keyboard.press('Escape');
     await expect.poll(() => focused(page)).toBe('explorer-timeline');
     await page.keyboard.press(']');
