@@ -94,6 +94,7 @@ ul.plain,.warnings{list-style:none;margin:2px 0;padding:0}
 .scroll:focus-visible,a:focus-visible,summary:focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 .picture{display:block;height:auto;max-width:none}
 .picture.fit{width:100%;min-width:820px}
+.scroll:has(>.pinned){scroll-padding-left:9rem}
 .pinned{display:grid;width:max-content;min-width:100%}
 .pinned>*{grid-area:1/1}
 .pinned>.row-names{position:sticky;left:0;width:0;pointer-events:none}
@@ -140,27 +141,25 @@ pre{margin:8px 0;padding:12px 14px;background:var(--sunken);border-radius:8px;wh
 code.log{background:none;padding:0;white-space:pre-wrap;font-size:12.5px}
 .tools{display:flex;flex-wrap:wrap;gap:8px 10px;align-items:center;margin:4px 0 10px;font-size:14px}
 .tool{display:inline-flex;align-items:center;gap:8px;white-space:nowrap}
+.tool,.tool select{min-width:0;max-width:100%}
 .tool.wide{flex:1 1 330px;min-width:0}
 .tool input[type=search]{flex:1 1 auto;min-width:0}
 .tools input,.tools select,button{font:inherit;color:var(--text);background:var(--surface);border:1px solid var(--border);border-radius:7px;padding:4px 10px}
 button{cursor:pointer}
-button:disabled{opacity:.5;cursor:default}
+button:disabled,button[aria-disabled=true]{opacity:.5;cursor:default}
 button:hover{background:var(--sunken)}
 :is(button,input,select):focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 #explorer-timeline{touch-action:pan-y;cursor:grab;user-select:none}
-.key-view{display:flex;align-items:flex-start;margin:8px 0}
-.key-view>svg{flex:none}
-.key-view .scroll{margin:0;min-width:0}
-.key-view [data-op]:hover>path:first-of-type{stroke-width:3}
+#key-view [data-op]:hover>path:first-of-type{stroke-width:3}
 #key-state{min-height:3.1em;font-weight:400}
 [hidden]{display:none!important}
 #explorer-table .scroll{max-height:26rem;overflow-y:auto}
-#logs .scroll{max-height:36rem;overflow-y:auto}
+#logs .scroll{max-height:36rem;overflow-y:auto;position:relative}
 #logs th:last-child{width:100%}
 html[data-ready] #whole-run .scroll{touch-action:none;cursor:crosshair}
 html[data-ready] [data-over-time] svg{cursor:crosshair;user-select:none}
 .brush{fill:var(--accent);fill-opacity:.18;stroke:var(--accent)}
-#range-bar{position:fixed;bottom:12px;left:50%;translate:-50%;display:flex;gap:12px;align-items:center;padding:5px 6px 5px 14px;white-space:nowrap;font-size:14px;font-variant-numeric:tabular-nums;background:var(--surface);border:1px solid var(--accent);border-radius:10px}
+#range-bar{position:fixed;z-index:1;bottom:12px;left:50%;translate:-50%;display:flex;gap:12px;align-items:center;padding:5px 6px 5px 14px;white-space:nowrap;font-size:14px;font-variant-numeric:tabular-nums;background:var(--surface);border:1px solid var(--accent);border-radius:10px}
 [data-op]{cursor:pointer}
 .selection:empty{display:none}
 .selection{margin:6px 0;font-weight:600;overflow-wrap:anywhere}
@@ -210,10 +209,16 @@ table{width:auto;min-width:100%}
 .statuses .stacked td::before{content:none}
 .statuses .stacked td:nth-child(n+3){grid-column:1/-1;color:var(--muted)}
 .stacked .whole,.sides .whole{white-space:normal}
+#logs table,#logs tbody{display:block}
+#logs thead{display:none}
+#logs tr{display:flex;flex-wrap:wrap;column-gap:12px;padding:6px 0;border-bottom:1px solid var(--border)}
+#logs td{padding:0;border:0;min-width:0}
+#logs td:last-child{flex-basis:100%}
 .sides table{width:100%;table-layout:fixed}
 .sides th{white-space:normal;overflow-wrap:anywhere}
 }
-.scripted{display:none}
+[tabindex="-1"]:focus{outline:0}
+.scripted,.on-paper{display:none}
 @media screen{html[data-ready] .scripted{display:block}html[data-ready] .scripted.inline{display:inline}}
 @media (prefers-reduced-motion:reduce){html{scroll-behavior:auto}}
 @media (forced-colors:active){
@@ -224,25 +229,40 @@ svg{forced-color-adjust:none}
 }
 `;
 
+/** Print has what the screen has, without the controls. Whatever it leaves out, it names. */
 const print = `
 @media print{
-body{zoom:.7;background:var(--surface)}
+body{zoom:.7;line-height:1.3;background:var(--surface)}
 .page{padding:0;max-width:none}
-nav,.next,#range-bar,#saves,.tools,#explorer-operations,.copied button{display:none}
+nav,#saves,.tools:has(.tool),button,.scripted,.on-narrow,.strips+.scroll,#whole-run .scroll{display:none}
+.on-paper,.on-wide{display:revert}
+.quiet{max-width:none}
+h2,h3,.violation h3{margin:8px 0 4px}
+#range-bar{position:static;translate:none;display:block;margin:4px 0;white-space:normal;font-weight:600}
 li,p,ul,ol{margin-top:2px;margin-bottom:2px}
 .below{display:block;margin:0}
 section,.banner{border:0;border-top:1px solid var(--border);border-radius:0;padding:8px 0;margin:0}
-.scroll,#logs .scroll{overflow:visible;max-height:none}
+.scroll,#logs .scroll,#explorer-table .scroll{overflow:visible;max-height:none}
 .picture,.picture.fit{width:auto;max-width:100%;min-width:0}
+.pinned{width:fit-content;min-width:0;max-width:100%}
+.strips .picture{margin-bottom:8px}
 pre{max-height:none}
-h2,h3,h4,caption{break-after:avoid}
+h2,h3,h4,caption,#explorer>:first-child{break-after:avoid}
 tr,.picture,.facts{break-inside:avoid}
-#whole-run{display:none}
 .cluster{display:block}
 .cluster>.picture{float:right;width:210px;margin:-60px 0 0 16px}
 .cluster ul{display:flex;flex-wrap:wrap;column-gap:28px}
 .guesses{clear:both}
-section:has(>.part:not([open])),details:not(.folded>details,[open]),.scripted{display:none}
+section:has(>.part){margin:0;border-radius:0}
+section:has(>.part:not([open])){display:inline-block;width:24%;vertical-align:top}
+.part:not([open]) h2{font-size:13px}
+.part{padding:0}
+.part>summary{margin:0;padding:2px 0}
+details{margin:0}
+summary{color:var(--text)}
+details:not([open],.tests details)>summary::after,#whole-run h3::after{content:" (not printed)";color:var(--muted);font-size:12px;font-weight:400}
+#whole-run h3{margin:0;font-size:14px}
+.tests details::details-content{content-visibility:visible}
 *{print-color-adjust:exact;-webkit-print-color-adjust:exact}
 }
 `;

@@ -2,8 +2,8 @@
 // picture movable and searchable.
 
 import { countText } from '../../text/safe-text.ts';
-import { rowsBy } from '../../timeline/rows.ts';
-import { maxRows, timelinePicture } from '../../timeline/timeline-picture.ts';
+import { maxRows, rowsBy } from '../../timeline/rows.ts';
+import { timelinePicture } from '../../timeline/timeline-picture.ts';
 import { type Window, windowAround } from '../../timeline/timeline-scale.ts';
 import { type Html, html } from '../escape.ts';
 import { outcomeLegend } from '../legend.ts';
@@ -22,7 +22,7 @@ export function timeline(view: RunView): Html {
   return html`<div id="explorer">${scrolling('Timeline', timelinePicture(operations, { ...shown, rows }))}</div>
 ${rows.names.length <= maxRows ? undefined : html`<p id="explorer-row-count" class="quiet">Rows 1 to ${maxRows} of ${countText(rows.names.length)}</p>`}
 ${outcomeLegend(violations.length > 0, wrong)}
-<p class="quiet">A + in the name of a row means that the client also had other process numbers, or called other nodes.</p>
+<p class="quiet">A + in the name of a row means that the row also has other processes, or calls to other nodes.</p>
 <div id="whole-run"${isWhole ? html` hidden` : undefined}><h3>Whole run</h3>
 ${scrolling('Whole run', timelinePicture(operations, { ...whole, rows, framed: shown }))}</div>
 ${
