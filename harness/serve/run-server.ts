@@ -78,20 +78,33 @@ async function answer(root: string, request: IncomingMessage, response: ServerRe
   if (first === 'compare' && name === undefined) return compare(root, url.query, response);
   if (first === 'trends' && name === undefined) return page(response, await makeTrendPage(root, url.query));
   if (first !== 'runs' || name === undefined || time === undefined) return notFound(response);
-  const id = `${name}/${time}`;
+  // Links on a run's pages are relative to its directory.
+  if (rest.length === 0 && (await runDirectory(root, `${name}/${time}`)) !== undefined)
+    return redirect(response, 301, `${encodeURIComponent(time)}/`);
+  const id = [name, time, ...rest].slice(0, -1).join('/');
+  await answerInDirectory(root, id, rest.at(-1) ?? '', response);
+}
+
+/** Every directory of a result has the same pages, whether it holds a gate, one of its runs, or a node's files. */
+async function answerInDirectory(
+  root: string,
+  id: string,
+  name: string,
+  response: ServerResponse,
+): Promise<void> {
   const directory = await runDirectory(root, id);
   if (directory === undefined) return notFound(response);
-  const file = rest.join('/');
-  // Links on a run's pages are relative to its directory.
-  if (rest.length === 0) return redirect(response, 301, `${encodeURIComponent(time)}/`);
-  if (file === '') return page(response, directoryPage(id, await filesOf(directory)));
-  if (file === 'live') return page(response, livePage(id));
-  if (file === 'events') return follow(root, directory, response);
-  if (file === 'run.zip') return zipped(directory, response);
-  // The list links to reports, which may be missing: then the directory is shown.
-  if (file === 'report.html' && (await runFile(directory, file)) === undefined)
-    return redirect(response, 302, './');
-  await sendFile(directory, file, response);
+  if (name === '') return page(response, directoryPage(id, await filesOf(directory)));
+  const file = await runFile(directory, name);
+  if (file !== undefined) return sendFile(file, response);
+  if (name === 'run.zip') return zipped(directory, response);
+  // Pages link to reports, which may be missing: then the directory is shown.
+  if (name === 'report.html') return redirect(response, 302, './');
+  const isRun = (await runFile(directory, 'run.json')) !== undefined;
+  if (name === 'events' && isRun) return follow(root, directory, response);
+  if (name !== 'live') return notFound(response);
+  // The report of a gate or a campaign has its state so far.
+  return isRun ? page(response, livePage(id)) : redirect(response, 302, 'report.html');
 }
 
 function isOurName(host: string | undefined): boolean {
@@ -129,9 +142,7 @@ function notFound(response: ServerResponse): void {
   refuse(response, 404, 'Not found', 'There is no such page, run or file.');
 }
 
-async function sendFile(directory: string, path: string, response: ServerResponse): Promise<void> {
-  const file = await runFile(directory, path);
-  if (file === undefined) return notFound(response);
+async function sendFile(file: string, response: ServerResponse): Promise<void> {
   await access(file, constants.R_OK);
   const type = contentTypes[extname(file).toLowerCase()] ?? 'application/octet-stream';
   response.writeHead(200, { 'Content-Type': type, 'Content-Security-Policy': fileSandbox });

@@ -34,7 +34,7 @@ ${body}
   return wholePage({ title, addedStyle: browseStyle, isServed: true }, content, added);
 }
 
-/** The URL path of a run's directory. An id has one slash, between name and time. */
+/** The URL path of a run's directory. `id` is its path below the results. */
 export function runPath(id: string): string {
   return `/runs/${id.split('/').map(encodeURIComponent).join('/')}/`;
 }
