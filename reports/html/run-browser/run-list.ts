@@ -23,7 +23,7 @@ const sortOrders = ['newest', 'oldest', 'verdict', 'workload', 'system'];
 function filteredRuns(runs: readonly RunListing[], query: URLSearchParams): readonly RunListing[] {
   const terms = (query.get('text') ?? '').toLowerCase().split(/\s+/);
   const matching = runs.filter((run) => {
-    const searchText = `${run.id} ${run.sentence} ${run.mutant ?? ''} ${run.seed ?? ''}`.toLowerCase();
+    const searchText = wordsOf(run).join(' ').toLowerCase();
     // Saved links may have the verdict as it is named in JSON.
     const matchesFilter = ([name, valuesOf]: readonly [string, Values]): boolean =>
       !query.get(name) ||
@@ -37,6 +37,28 @@ function filteredRuns(runs: readonly RunListing[], query: URLSearchParams): read
   return of === undefined
     ? matching
     : matching.sort((a, b) => (of(a)[0] ?? '').localeCompare(of(b)[0] ?? ''));
+}
+
+/** What the run's row shows. Its badge has a filter of its own, because a search for "valid" would find "invalid" too. */
+function wordsOf(run: RunListing): readonly string[] {
+  const { kind = '', id, sentence, cause = '', workload } = run;
+  const facts = [startText(run), systemText(run), ...circumstancesOf(run)];
+  return [kind, id, sentence, cause, workload, ...facts];
+}
+
+function startText({ startedAt }: RunListing): string {
+  return startedAt === '' ? 'start time unknown' : startedAt.slice(0, 19).replace('T', ' ');
+}
+
+function systemText({ system, mutant }: RunListing): string {
+  return mutant === undefined ? system : `${system}, mutant ${mutant}`;
+}
+
+function circumstancesOf({ kind, conclusion, environment, faults, seed }: RunListing): readonly string[] {
+  if (conclusion === 'unreadable') return [];
+  // A gate or a campaign lists the faults that it has tested so far.
+  const none = kind !== undefined && conclusion === 'unfinished' ? 'no faults tested yet' : 'no faults';
+  return [environment, faults.join(', ') || none, ...(seed === undefined ? [] : [`seed ${seed}`])];
 }
 
 const maxRuns = 500;
@@ -63,26 +85,19 @@ ${
 }
 
 function row(run: RunListing, i: number): Html[] {
-  const started = run.startedAt.slice(0, 19).replace('T', ' ');
   const directory = runPath(run.id);
   const isChecked = run.conclusion !== 'unfinished' && run.conclusion !== 'unreadable';
   const isLive = run.conclusion === 'unfinished' && run.kind === undefined;
   const { claim, story: symptom } = sentenceParts(run);
   const story = run.cause === undefined ? symptom : `Cause: ${run.cause}`;
-  const system = run.mutant === undefined ? run.system : `${run.system}, mutant ${run.mutant}`;
-  const circumstances = [
-    run.environment,
-    run.faults.length === 0 ? 'no faults' : run.faults.join(', '),
-    ...(run.seed === undefined ? [] : [`seed ${run.seed}`]),
-  ];
   return [
     run.kind !== undefined
       ? html`<small class="quiet">${run.kind}</small>`
       : html`<input type="checkbox" name="run" value="${run.id}" aria-label="compare run ${i + 1}">`,
-    html`<a class="whole" href="${directory}${isChecked ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(started === '' ? 'start time unknown' : started)} · <a href="${directory}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
+    html`<a class="whole" href="${directory}${isChecked ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(startText(run))} · <a href="${directory}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
     badge(lookOf(run)),
     html`<span class="claim">${prose(shortened(claim, 200))}</span>${story === '' ? undefined : html`<small class="quiet story">${prose(shortened(story, 200))}</small>`}`,
-    html`<span class="whole">${prose(shortened(system, 60))}</span><br><small class="quiet">${prose(circumstances.join(' · '))}</small>`,
+    html`<span class="whole">${prose(shortened(systemText(run), 200))}</span><br><small class="quiet">${prose(circumstancesOf(run).join(' · '))}</small>`,
   ];
 }
 
