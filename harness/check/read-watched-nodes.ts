@@ -19,6 +19,7 @@ import { fileInDirectory } from '../run-directory/file-in-directory.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
 import { readLeaders } from '../run-directory/leaders-file.ts';
 import { readMarks } from '../run-directory/node-marks.ts';
+import { parentPageOf } from '../run-directory/parent-page.ts';
 import { readPointOfNoReturn } from '../run-directory/point-of-no-return.ts';
 import { readStatusLines } from '../run-directory/status-file.ts';
 import type { NodeLog, WatchedNodes } from '../run-directory/watched-nodes.ts';
@@ -34,6 +35,7 @@ export async function readWatchedNodes(
   warn: (text: string) => void,
 ): Promise<WatchedNodes> {
   const leaders = await readLeaders(directory, warn);
+  const parent = parentPageOf(directory);
   try {
     const began = historyBegan(run, leaders);
     const messages = began === undefined ? [] : await readMessages(run, directory, began.ms);
@@ -48,6 +50,7 @@ export async function readWatchedNodes(
     return {
       leaders,
       logs,
+      ...(parent && { parent }),
       ...(minimized && { minimized }),
       ...(explanation && { explanation }),
       ...(statuses && { statuses }),
@@ -58,7 +61,7 @@ export async function readWatchedNodes(
     };
   } catch (error) {
     warn(`the node logs cannot be read: ${(error as Error).message}`);
-    return { leaders, logs: [] };
+    return { leaders, logs: [], ...(parent && { parent }) };
   }
 }
 

@@ -5,7 +5,7 @@ import { campaignKind, isCampaignDirectory } from '../campaigns/fuzz/campaign-di
 import { mergeCampaigns } from '../campaigns/fuzz/merge/merge-campaigns.ts';
 import { readShards } from '../campaigns/fuzz/merge/read-shards.ts';
 import { campaignDocument } from '../campaigns/fuzz/reports/campaign-document.ts';
-import { campaignDirectoryOf } from '../campaigns/gate/gate-directory.ts';
+import { campaignDirectoryOf, writeGate } from '../campaigns/gate/gate-directory.ts';
 import { isGateDirectory } from '../campaigns/gate/gate-results.ts';
 import {
   copyRunDirectories,
@@ -46,6 +46,8 @@ async function mergeGateShards(directories: readonly string[], out: string): Pro
   const gate = mergedGate(await readGates(directories));
   const shards = await readShards(directories.map(campaignDirectoryOf).filter(isCampaignDirectory));
   const directory = await createSeriesDirectory(out, 'gate', new Date());
+  // The campaign's page leads back to the gate only if that is there.
+  writeGate(directory, gate);
   await copyRunDirectories(directories, directory);
   const campaign =
     shards.length === 0 ? undefined : await mergeCampaigns(shards, campaignDirectoryOf(directory));

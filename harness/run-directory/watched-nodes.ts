@@ -5,6 +5,7 @@ import type { Scene } from '../../checkers/raft/story.ts';
 import type { LeaderLine } from '../facts/leader-claims.ts';
 import type { StatusSample } from '../facts/status-lines.ts';
 import type { Explanation, Minimized } from './explanation.ts';
+import type { ParentPage } from './parent-page.ts';
 import type { PointOfNoReturn } from './point-of-no-return.ts';
 
 export interface WatchedNodes {
@@ -23,6 +24,8 @@ export interface WatchedNodes {
   readonly pointOfNoReturn?: PointOfNoReturn;
   /** Only in a run whose cause `faultline why` has found. */
   readonly minimized?: Minimized;
+  /** Only in a run that is part of another result. */
+  readonly parent?: ParentPage;
 }
 
 /** A moment or period that the adapter marked with `node.mark()`. Times are nanoseconds since the start of the history. */

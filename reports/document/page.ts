@@ -1,10 +1,12 @@
 // Renders a document as report.html.
 
+import type { ParentPage } from '../../harness/run-directory/parent-page.ts';
 import { type Content, code, commandBlock, type Html, html, prose } from '../html/escape.ts';
 import { factList } from '../html/fact-list.ts';
 import { folded } from '../html/folded.ts';
 import { badge, conclusionLooks } from '../html/icons.ts';
 import { reportAddress, summaryPage } from '../html/page.ts';
+import { parentLink } from '../html/parent-link.ts';
 import { countBarsStyle } from '../html/pictures/count-bars.ts';
 import { renderSection } from '../html/section.ts';
 import { statusList } from '../html/status-list.ts';
@@ -35,7 +37,7 @@ article h4{margin-top:10px}
 details details{margin:2px 0 2px 18px}
 `;
 
-export function pageText(document: Document): string {
+export function pageText(document: Document, parent?: ParentPage): string {
   const { conclusion, headline, reason, origin, lead, tests, answer, next, warnings, details } = document;
   const look = conclusionLooks[conclusion];
   const sections = [
@@ -50,7 +52,7 @@ export function pageText(document: Document): string {
     look,
     addedStyle: style + countBarsStyle,
     banner: html`<header class="banner ${look.tone}">
-<p class="eyebrow">Faultline · ${prose(origin)}</p>
+<p class="eyebrow">${parentLink(parent)}Faultline · ${prose(origin)}</p>
 ${titledVerdict(conclusion, headline, reason)}
 ${markupOf([...adviceLines(document), ...lead])}
 ${next && html`<p class="next"><strong>Next</strong>: ${code(withNpx(next))}</p>`}

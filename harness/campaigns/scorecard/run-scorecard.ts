@@ -42,6 +42,8 @@ export async function runScorecard(initial: Scorecard, options: ScorecardOptions
     rows: guarantees.map((type) => rowOf(type, experimentsOf(type), results)),
   });
   const pending = new Set(guarantees);
+  // The page of the first run leads back to this one.
+  writeScorecard(options.directory, current());
   for (const [i, experiment] of orderExperiments([...byName.values()]).entries()) {
     if (!results.has(experiment.name)) {
       options.onStart(experiment, i + 1, byName.size);

@@ -18,6 +18,7 @@ import { type Content, code, type Html, html, prose } from '../escape.ts';
 import { factList } from '../fact-list.ts';
 import { folded } from '../folded.ts';
 import { conclusionLooks } from '../icons.ts';
+import { parentLink } from '../parent-link.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
 import { titledVerdict, verdictHeading, warningList } from '../verdict-heading.ts';
@@ -28,7 +29,7 @@ export function banner(view: RunView): Html {
   const checked = checkedLine(view.run);
   const raft = raftLine(view.run);
   return html`<header class="banner ${conclusionLooks[verdict.conclusion].tone}">
-<p class="eyebrow">${guarded(() => origin(view.run))}</p>
+<p class="eyebrow">${parentLink(view.run.watched?.parent)}${guarded(() => origin(view.run))}</p>
 ${checked === undefined ? verdictHeading(verdict, result.counterexamples?.[0]) : titledVerdict('valid', asTitle(verdict.reason), checked)}
 ${guarded(() => html`${rivalWriters(view.run).map((line) => html`<p><strong>${prose(line)}</strong></p>`)}`)}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a></p>`}
