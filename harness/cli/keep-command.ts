@@ -28,6 +28,7 @@ import { timeoutSignal } from '../core/time/run-time.ts';
 import { durationMs } from '../plan/flags/duration.ts';
 import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
+import { linkOriginalRun } from '../run-directory/parent-page.ts';
 import { createSeriesDirectory } from '../run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printProse } from '../terminal/runnable-commands.ts';
@@ -71,10 +72,12 @@ export async function keepCommand(given: KeepArguments): Promise<number> {
   };
   using status = new StatusLine();
   using interruption = onInterrupt(status.print, saveBest, 'canceling the current run');
+  const directory = await createSeriesDirectory(args.out ?? defaults.out, 'keep', new Date());
+  linkOriginalRun(directory, original);
   const measured = await measureForms(forms, {
     ...candidates,
     project,
-    directory: await createSeriesDirectory(args.out ?? defaults.out, 'keep', new Date()),
+    directory,
     signal: AbortSignal.any([interruption.signal, timeout]),
     onRun(soFar) {
       best = bestForm(soFar);

@@ -46,6 +46,7 @@ import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { planConfig } from '../plan/plan-config.ts';
 import type { Evidence } from '../run-directory/explanation.ts';
+import { linkOriginalRun } from '../run-directory/parent-page.ts';
 import { hasReport, locationOf } from '../run-directory/result-location.ts';
 import { createSeriesDirectory } from '../run-directory/series-directory.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
@@ -115,6 +116,7 @@ async function minimize(given: Arguments): Promise<WhyResult> {
   await confirmFaults({ environment: plan.environment, nodes, faults, isAgreed: args.yes });
 
   const directory = await createSeriesDirectory(args.out ?? defaults.out, 'why', new Date());
+  linkOriginalRun(directory, path);
   using status = new StatusLine();
   using interruption = onInterrupt(status.print, () => {}, 'canceling the current run');
   const begun = performance.now() - spentMs;

@@ -9,6 +9,7 @@ import { treeCpuMs } from '../../core/process/cpu-time.ts';
 import { jobsForAllCores } from '../../core/workers/job-count.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
+import { originalLink } from '../../run-directory/parent-page.ts';
 import { stopWarmSimulators } from '../../simulator/warm-simulators.ts';
 import { TestRunner } from '../runner/test-runner.ts';
 import { type Execution, executeRerun, type Rerun, saveRecording, type Variation } from './execute-rerun.ts';
@@ -151,7 +152,7 @@ export class Rerunner implements AsyncDisposable {
   async discardAllBut(directory: string): Promise<void> {
     await this.#ahead.discard();
     for (const name of await readdir(this.#options.directory))
-      if (name !== this.#nameOf(directory)) await this.#remove(name);
+      if (name !== this.#nameOf(directory) && name !== originalLink) await this.#remove(name);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
