@@ -7,6 +7,7 @@ import {
   type DocumentCase,
   inFiles,
   inLogsAndFiles,
+  onPage,
   type Text,
 } from '../../../../reports/document/document.ts';
 import { statusLooks } from '../../../../reports/html/status-list.ts';
@@ -84,6 +85,7 @@ function entryOf(group: FindingGroup, place: Place) {
   const blocks: Blocks = [
     sentence,
     finding.accepted ?? finding.expired,
+    run && { kind: 'report', run: place.prefix + run, ...onPage },
     ...causeBlocks(place.causes, place.prefix + run, finding.signature),
     { kind: 'picture', draw: () => pictureOf(place, place.prefix + run, finding.signature) },
     next,
