@@ -10,14 +10,20 @@ import { runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
 import { type FunctionCoverage, mergeCoverage } from './coverage/function-coverage.ts';
 import type { FuzzTarget, TrialResult } from './fuzz-target.ts';
 import { Tally } from './tally.ts';
-import { type CampaignPlan, type TrialLine, type TrialViolation, violationsOf } from './trial-line.ts';
+import {
+  type CampaignPlan,
+  newViolationsOf,
+  type TrialLine,
+  type TrialViolation,
+  violationsOf,
+} from './trial-line.ts';
 import { trialName } from './trial-name.ts';
 
 const writeIntervalMs = 5_000;
 /** Beyond this many trials of one signature, the corpus gets only those with a new fault, workload or setting. */
 const maxSavedTrials = 5;
 
-export class CampaignRecorder {
+export class CampaignRecorder implements Disposable {
   timing: Campaign['timing'];
   missedOpening: Campaign['missedOpening'];
   usageError: string | undefined;
@@ -35,7 +41,9 @@ export class CampaignRecorder {
   /** By signature: what the corpus has of it. */
   readonly #saved = new Map<string, { trials: number; readonly causes: Set<string> }>();
   #functions: FunctionCoverage = [];
-  #writtenMs = 0;
+  /** By signature: the trial that showed it first, until one that has it is recorded. */
+  readonly #unrecorded = new Map<string, TrialLine>();
+  #nextWrite: NodeJS.Timeout | undefined;
   #isFirst = true;
 
   constructor(directory: string, plan: CampaignPlan, target: Pick<FuzzTarget, 'notes' | 'omissions'>) {
@@ -44,7 +52,19 @@ export class CampaignRecorder {
     this.#target = target;
     mkdirSync(directory, { recursive: true });
     writeFileSync(join(directory, trialsFile), '');
-    this.write();
+    this.writeSoFar();
+  }
+
+  /**
+   * Counts a new finding at once. Its trial is recorded only after the trials before it, and after its run has been saved.
+   * The line's accepted violations must be marked.
+   */
+  notice(line: TrialLine): void {
+    const unseen = newViolationsOf(line).filter(
+      ({ signature }) => !this.#tally.hasNewFinding(signature) && !this.#unrecorded.has(signature),
+    );
+    for (const { signature } of unseen) this.#unrecorded.set(signature, line);
+    if (unseen.length > 0) this.writeSoFar();
   }
 
   /** Resolves to the trial's final line, and the violations that no earlier trial had. */
@@ -68,11 +88,12 @@ export class CampaignRecorder {
     this.#isFirst = false;
     this.#functions = mergeCoverage([...this.#functions, ...(trial.functions ?? [])]);
     const fresh = this.#tally.add(line);
+    for (const { signature } of newViolationsOf(line)) this.#unrecorded.delete(signature);
     appendFileSync(join(this.#directory, trialsFile), `${JSON.stringify(line)}\n`);
-    if (run !== undefined || atMs - this.#writtenMs > writeIntervalMs) {
-      this.write();
+    if (run !== undefined || fresh.length > 0) {
+      this.writeSoFar();
       await this.#removeReplacedRuns();
-    }
+    } else this.#nextWrite ??= setTimeout(() => this.#writeLate(), writeIntervalMs).unref();
     return { line, fresh };
   }
 
@@ -88,8 +109,27 @@ export class CampaignRecorder {
     this.#notes.push(`${trialName(line)} was interrupted${stall}; its run is in ${directory}`);
   }
 
-  /** The result so far. */
+  /** The result of the recorded trials. */
   result(ended?: Campaign['ended']): Campaign {
+    return this.#resultOf(this.#tally, ended);
+  }
+
+  /** For a campaign that is still running, or that ends without recording its last trials. */
+  writeSoFar(ended?: 'interrupted'): void {
+    this.#write(this.#resultOf(this.#tally.with(new Set(this.#unrecorded.values())), ended));
+  }
+
+  writeEnded(ended: Campaign['ended']): Campaign {
+    const campaign = this.result(ended);
+    this.#write(campaign);
+    return campaign;
+  }
+
+  [Symbol.dispose](): void {
+    clearTimeout(this.#nextWrite);
+  }
+
+  #resultOf(tally: Tally, ended: Campaign['ended']): Campaign {
     return concludeCampaign({
       format: campaignFormat,
       startedAt: this.#startedAt,
@@ -104,16 +144,23 @@ export class CampaignRecorder {
       notes: [...this.#target.notes, ...this.#notes],
       omissions: [...(this.#target.omissions ?? []), ...this.omissions],
       elapsedMs: this.#elapsedMs,
-      ...this.#tally.totals(this.#plan.space),
+      ...tally.totals(this.#plan.space),
       ...(this.#functions.length > 0 && { functions: this.#functions }),
     });
   }
 
-  write(ended?: Campaign['ended']): Campaign {
-    const campaign = this.result(ended);
+  #write(campaign: Campaign): void {
+    clearTimeout(this.#nextWrite);
+    this.#nextWrite = undefined;
     writeCampaign(this.#directory, campaign);
-    this.#writtenMs = campaign.elapsedMs;
-    return campaign;
+  }
+
+  #writeLate(): void {
+    try {
+      this.writeSoFar();
+    } catch {
+      // A timer has no caller. If the cause lasts, as a full disk does, the campaign's last write reports it.
+    }
   }
 
   get #elapsedMs(): number {

@@ -241,7 +241,9 @@ function claimOf(campaign: Counted, checklist: Checklist): string {
         ]),
     ...(ended === 'interrupted' ? ['stopped early'] : []),
     ...(usageError === undefined ? [] : [`stopped by an error: ${usageError}`]),
-    ...(conclusionOf(checklist) === 'unknown' ? shortcomings(campaign, checklist) : campaign.missing),
+    ...(ended === undefined || conclusionOf(checklist) === 'unknown'
+      ? shortcomings(campaign, checklist)
+      : campaign.missing),
   ].join('; ');
 }
 
@@ -252,7 +254,7 @@ function commonCause({ trials, withoutVerdict: [first] }: Counted): string | und
 
 const maxShortcomings = 4;
 
-/** Why a campaign without findings is not valid. The report has the whole list. */
+/** Why a campaign without findings is not valid, or that its counts are not final. The report has the whole list. */
 function shortcomings(campaign: Counted, checklist: Checklist): readonly string[] {
   if (campaign.ended === undefined) return [endingItem(campaign).detail];
   // If no trial reached a verdict, it goes without saying that no fault or workload did.

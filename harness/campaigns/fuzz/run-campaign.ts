@@ -84,7 +84,7 @@ export async function runCampaign(
   { signal, status, maxMs = Infinity, onTrial, required = [], isInGate = false }: CampaignRun,
 ): Promise<Campaign> {
   const { plan, target, described } = prepared;
-  const recorder = new CampaignRecorder(directory, described, target);
+  using recorder = new CampaignRecorder(directory, described, target);
   // The result and its report say what matters of these lines, so a terminal need not keep them.
   const say = (text: string): void => status.show(text);
   const announce = isInGate ? say : status.print;
@@ -98,15 +98,17 @@ export async function runCampaign(
     ...progress.running.add(trialName(trial)),
     onOverdue: () => say(`${trialName(trial)} has yet to finish its recovery, so it gets more time`),
     onChecked(line) {
-      news.announce(withAcceptance(line, prepared));
+      const marked = withAcceptance(line, prepared);
+      news.announce(marked);
       if (news.findings > 0) noteViolation();
+      recorder.notice(marked);
     },
   });
   // A second Ctrl-C exits at once.
-  const writeAtExit = (): void => void recorder.write(signal.aborted ? 'interrupted' : undefined);
+  const writeAtExit = (): void => recorder.writeSoFar(signal.aborted ? 'interrupted' : undefined);
   process.on('exit', writeAtExit);
   const finish = async (ended: Campaign['ended']): Promise<Campaign> => {
-    const campaign = recorder.write(ended);
+    const campaign = recorder.writeEnded(ended);
     process.off('exit', writeAtExit);
     await writeFinishedCampaign(directory, campaign);
     return campaign;

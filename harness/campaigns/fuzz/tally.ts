@@ -70,6 +70,21 @@ export class Tally {
   /** The runs that open items of the checklist point to. */
   readonly #citedRuns = new WeakMap<Item, string>();
 
+  /** A tally that also has these trials. This one stays as it is. */
+  with(lines: Iterable<TrialLine>): Tally {
+    const copy = new Tally();
+    Object.assign(copy.#counts, this.#counts);
+    for (const name of this.#unusedFaults) copy.#unusedFaults.add(name);
+    for (const [key, finding] of this.#findings) copy.#findings.set(key, finding);
+    for (const [key, missing] of this.#withoutVerdict) copy.#withoutVerdict.set(key, missing);
+    for (const [key, total] of this.#excused) copy.#excused.set(key, total);
+    for (const [key, counts] of this.#exercised) copy.#exercised.set(key, new Map(counts));
+    copy.#shown = this.#shown;
+    copy.#extent = this.#extent;
+    for (const line of lines) copy.add(line);
+    return copy;
+  }
+
   /** Whether the trial would be the first or the shortest of a finding, its first with some setting, or the first with an excused event or with something left open for its reason. */
   isExample(line: TrialLine): boolean {
     if (line.excused?.some((event) => !this.#excused.has(eventKey(event))) === true) return true;
@@ -82,6 +97,10 @@ export class Tally {
         finding === undefined || isShorter(line, finding.shortest) || newSettings(finding, line).length > 0
       );
     });
+  }
+
+  hasNewFinding(signature: string): boolean {
+    return this.#findings.has(keyOf({ signature }));
   }
 
   #opensItem(line: TrialLine): boolean {
@@ -240,7 +259,7 @@ function newSettings(finding: CampaignFinding | undefined, { settings = [] }: Tr
 }
 
 /** An entry may accept a signature only for some workloads, faults or settings. Its other trials form a new finding. */
-function keyOf({ signature, accepted }: TrialViolation): string {
+function keyOf({ signature, accepted }: Pick<TrialViolation, 'signature' | 'accepted'>): string {
   return `${accepted === undefined ? 'new' : 'known'} ${signature}`;
 }
 
