@@ -13,7 +13,7 @@ import { withReason } from '../stored/verdict-sentence.ts';
 import { explanationFile, readExplanation } from './explanation.ts';
 
 export interface RunListing extends VerdictSentence {
-  /** Absent for a single run. A gate or a fuzz campaign has the workloads, systems and environments of all its tests, separated by commas. */
+  /** Absent for a single run. A gate or a fuzz campaign has the workloads, systems, environments and mutants of all its tests, separated by commas. */
   readonly kind?: 'gate' | 'campaign';
   readonly path: string;
   /** Relative to the directory of runs: `<name>/<timestamp>`. */

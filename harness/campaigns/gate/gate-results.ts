@@ -23,6 +23,8 @@ import { concludeGate, testsNotValid } from './conclude-gate.ts';
 import type { Gate } from './gate.ts';
 import { campaignDirectoryOf, gateFile, readGate } from './gate-directory.ts';
 import { gateHeadline, gateSentence } from './reports/gate-headline.ts';
+import { mutantOf } from './reports/test-names.ts';
+import { verdictSoFar } from './unfinished-gate.ts';
 
 export function isGateDirectory(path: string): boolean {
   return existsSync(join(path, gateFile));
@@ -139,8 +141,8 @@ async function campaignListing(root: string, path: string): Promise<RunListing> 
 async function gateListing(root: string, path: string): Promise<RunListing> {
   const id = relative(root, path);
   try {
-    const gate = await readGate(path);
-    const { startedAt, cells, results, verdict, campaign } = gate;
+    const gate = await withRunningCampaign(await readGate(path), path);
+    const { startedAt, cells, results, campaign } = gate;
     const fuzzed =
       campaign?.plan.space['workloads']?.map((workload) => ({ ...campaign.plan, workload })) ?? [];
     const faults = [
@@ -148,6 +150,7 @@ async function gateListing(root: string, path: string): Promise<RunListing> {
       ...(campaign === undefined ? [] : exercisedNames(campaign, 'faults')),
     ];
     const tests = [...cells, ...fuzzed];
+    const mutants = mutantsOf(gate);
     const all = (field: 'workload' | 'system' | 'environment'): string =>
       [...new Set(tests.map((testCase) => testCase[field]))].join(',');
     return {
@@ -155,25 +158,40 @@ async function gateListing(root: string, path: string): Promise<RunListing> {
       path,
       id,
       startedAt,
-      conclusion: verdict?.conclusion ?? 'unfinished',
-      sentence: verdict?.sentence ?? '',
-      reason: verdict?.reason ?? '',
-      ...undecidedHeadline(gate),
+      ...listedVerdict(gate),
       workload: all('workload'),
       system: all('system'),
       environment: all('environment'),
       faults: [...new Set(faults)],
+      ...(mutants.length > 0 && { mutant: mutants.join(',') }),
     };
   } catch (error) {
     return { kind: 'gate', ...unreadable(path, id, (error as Error).message) };
   }
 }
 
-/** The counts of an unknown gate, such as "2 tests: 2 valid", would read as a pass. */
-function undecidedHeadline(gate: Gate): Partial<RunListing> {
-  if (gate.verdict?.conclusion !== 'unknown') return {};
-  const verdict = concludeGate(gate, gate.startedAt.slice(0, 10));
-  return verdict.conclusion === 'unknown'
-    ? { sentence: gateSentence(verdict), reason: gateHeadline(verdict) }
-    : {};
+/** gate.json gets the campaign only when that has ended. */
+async function withRunningCampaign(gate: Gate, path: string): Promise<Gate> {
+  const directory = campaignDirectoryOf(path);
+  if (gate.verdict !== undefined || !isCampaignDirectory(directory)) return gate;
+  return { ...gate, campaign: await readCampaign(directory) };
+}
+
+function mutantsOf({ cells, fuzz, campaign }: Gate): readonly string[] {
+  const fuzzed = campaign?.plan.mutant ?? fuzz?.['mutant']?.toString();
+  return [...new Set([...cells.map(mutantOf), fuzzed].filter((name) => name !== undefined))];
+}
+
+function listedVerdict(gate: Gate): Pick<RunListing, 'conclusion' | 'sentence' | 'reason'> {
+  const day = gate.startedAt.slice(0, 10);
+  if (gate.verdict === undefined) {
+    const { conclusion, sentence, reason } = verdictSoFar(gate, day);
+    return { conclusion: conclusion === 'violation' ? conclusion : 'unfinished', sentence, reason };
+  }
+  const { conclusion, sentence, reason } = gate.verdict;
+  // The counts of an unknown gate, such as "2 tests: 2 valid", would read as a pass.
+  const verdict = conclusion === 'unknown' ? concludeGate(gate, day) : undefined;
+  return verdict?.conclusion === 'unknown'
+    ? { conclusion, sentence: gateSentence(verdict), reason: gateHeadline(verdict) }
+    : { conclusion, sentence, reason };
 }

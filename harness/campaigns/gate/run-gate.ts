@@ -12,6 +12,7 @@ import { writeDocument } from '../runner/write-document.ts';
 import { concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
 import { readGateDetails, writeGate } from './gate-directory.ts';
+import { ProgressPage } from './progress-page.ts';
 import { isOwnCheckout } from './project-store.ts';
 import { gateDocument } from './reports/gate-document.ts';
 import { guaranteesOf } from './reports/guarantees.ts';
@@ -48,7 +49,12 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
   const results: Record<string, TestResult> = { ...planned.results };
   const earlier = (name: string): readonly Attempt[] => results[name]?.attempts ?? [];
   const gate = (): Gate => ({ ...started, results });
-  writeGate(directory, gate());
+  const page = new ProgressPage(directory);
+  const save = (): void => {
+    writeGate(directory, gate());
+    page.update(gate());
+  };
+  save();
   // A second signal exits at once. GitHub sends one 7.5 seconds after it cancels a job.
   const closeAtExit = (): void => {
     if (run.signal.aborted) closeGate({ ...gate(), ended: 'interrupted' }, directory);
@@ -88,7 +94,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
         ),
       onResult(testCase, result) {
         results[testCase.name] = { attempts: [...earlier(testCase.name), ...result.attempts] };
-        writeGate(directory, gate());
+        save();
         const checked = testOutcome(testCase, gate(), today());
         if (checked.state === 'violation') noteViolation();
         run.onTestEnd(checked, Object.keys(results).length);
@@ -97,6 +103,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
     },
   );
   const isStopped = ended === 'failure' || ended === 'interrupted';
+  if (!isStopped && run.campaign !== undefined) page.announceFuzzing({ ...gate(), ...defined({ ended }) });
   const campaign = isStopped
     ? undefined
     : await run.campaign?.run(run.budgetMs - (performance.now() - begun));
