@@ -1,6 +1,7 @@
 // The items of a campaign's or a gate's checklist, as the guarantees that their pages list.
 
 import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
+import { liveness } from '../../../../checkers/faults/liveness.ts';
 import { type Situation, situations } from '../../../../checkers/raft/situations.ts';
 import {
   failoverGoal,
@@ -28,6 +29,8 @@ const checkNames = new Map([
   ['stats', 'Operations succeed'],
 ]);
 
+const recoveryTitle = 'Recovery after faults';
+
 const runNames = new Map([
   ['trials', 'Enough fuzz trials'],
   ['campaign', 'The campaign finishes'],
@@ -35,10 +38,11 @@ const runNames = new Map([
 
 /** In the order of the rows: what the system guarantees comes before what the tests covered. */
 const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
-  check: (name) => checkNames.get(name) ?? `The check "${name}"`,
+  // A run has this check only beside its recovery, when a node that another has replaced no longer serves.
+  check: (name) => (name === liveness ? recoveryTitle : (checkNames.get(name) ?? `The check "${name}"`)),
   property: (name) => `The property "${name}"`,
   action: (name) => `The action "${name}"`,
-  recovery: () => 'Recovery after faults',
+  recovery: () => recoveryTitle,
   node: () => 'Every node comes back',
   fault: (name) => `Fault ${name} takes effect`,
   target: (name) => `Fault ${name} takes effect`,
