@@ -1,6 +1,7 @@
 // How much an item of a checklist rests on: a count with its unit, their sums, and their words. Pure.
 
 import { plural } from './plural.ts';
+import { durationText } from './time-text.ts';
 
 /** By unit: its noun, and what became of each. */
 const unitWords = {
@@ -27,6 +28,10 @@ export const evidenceUnits = Object.keys(unitWords) as readonly EvidenceUnit[];
 export interface ItemEvidence {
   readonly count: number;
   readonly unit: EvidenceUnit;
+  /** For heals and failovers: the longest that one of them kept clients waiting for a successful operation. */
+  readonly longestMs?: number;
+  /** For heals: the longest time without a successful operation, with or without an active fault. */
+  readonly longestOutageMs?: number;
 }
 
 /** For a goal that a run meets as a whole, and for a run that did not record a finer count. */
@@ -39,13 +44,39 @@ export const noEvidence: ItemEvidence = { count: 0, unit: 'runs' };
 export function sumOfEvidence(all: readonly ItemEvidence[]): ItemEvidence {
   const sums = evidenceUnits.flatMap((unit) => {
     const alike = all.filter((each) => each.unit === unit);
-    return alike.length === 0 ? [] : { count: alike.reduce((sum, { count }) => sum + count, 0), unit };
+    if (alike.length === 0) return [];
+    const count = alike.reduce((sum, each) => sum + each.count, 0);
+    return { count, unit, ...longestOf(alike, 'longestMs'), ...longestOf(alike, 'longestOutageMs') };
   });
   return sums.find(({ count }) => count > 0) ?? sums[0] ?? noEvidence;
 }
 
+/** Nothing if a run with a count has not measured it, since that run may have taken longer. */
+function longestOf(
+  all: readonly ItemEvidence[],
+  member: 'longestMs' | 'longestOutageMs',
+): Partial<ItemEvidence> {
+  const times = all.filter(({ count }) => count > 0).map((each) => each[member]);
+  if (times.length === 0 || !times.every((ms) => ms !== undefined)) return {};
+  return { [member]: times.reduce((longest, ms) => Math.max(longest, ms)) };
+}
+
+/** Such as `; longest failover 1.2 s`, to follow a count. Empty if nothing was timed. */
+export function longestTimesText({ unit, longestMs, longestOutageMs }: ItemEvidence): string {
+  const clause = (what: string, ms: number | undefined): string =>
+    ms === undefined ? '' : `; longest ${what} ${durationText(ms * 1e6)}`;
+  return (
+    clause(unit === 'failovers' ? 'failover' : 'recovery', longestMs) +
+    clause('time without a successful operation', longestOutageMs)
+  );
+}
+
 /** Such as `12 restarts survived`, or `no faults were seen`. */
-export function evidenceText({ count, unit }: ItemEvidence): string {
+export function evidenceText(evidence: ItemEvidence): string {
+  return evidenceCountText(evidence) + longestTimesText(evidence);
+}
+
+export function evidenceCountText({ count, unit }: ItemEvidence): string {
   const [noun, outcome] = unitWords[unit];
   if (count > 0) return `${plural(count, noun)} ${outcome}`;
   // Restarts in a cluster that then stalled do not count.

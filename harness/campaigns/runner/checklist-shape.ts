@@ -10,11 +10,17 @@ import { frameSchema } from '../../run-directory/explanation.ts';
 
 const goal = { kind: v.picklist(goalKinds), name: v.string() };
 const described = { ...goal, detail: v.string() };
+const evidenceShape = v.object({
+  count: v.number(),
+  unit: v.picklist(evidenceUnits),
+  longestMs: v.exactOptional(v.number()),
+  longestOutageMs: v.exactOptional(v.number()),
+});
 const item = v.variant('status', [
   v.object({
     ...described,
     status: v.literal('met'),
-    evidence: v.exactOptional(v.object({ count: v.number(), unit: v.picklist(evidenceUnits) })),
+    evidence: v.exactOptional(evidenceShape),
   }),
   v.object({ ...described, status: v.literal('violated') }),
   v.object({

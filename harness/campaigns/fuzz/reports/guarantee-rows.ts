@@ -1,7 +1,7 @@
 // One row for each guarantee of a system, with its count, from the checklists of many runs.
 
 import type { Checklist, ChecklistItem, Goal } from '../../../../checkers/checklist.ts';
-import { evidenceText, sumOfEvidence } from '../../../../checkers/item-evidence.ts';
+import { evidenceCountText, longestTimesText, sumOfEvidence } from '../../../../checkers/item-evidence.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { type StatusRow, statusRow, worstFirst } from '../../../../reports/html/status-list.ts';
 import type { Campaign } from '../campaign.ts';
@@ -55,7 +55,7 @@ function heldRow(name: string, group: readonly Sighting[], hasKnownFindings: boo
   if (counts.length < group.length)
     return { name, status: 'met', detail: `in ${placesText(group, group)}${apart}` };
   const evidence = sumOfEvidence(counts);
-  const detail = evidenceText(evidence) + (evidence.count > 0 ? apart : '');
+  const detail = evidenceCountText(evidence) + (evidence.count > 0 ? apart : '') + longestTimesText(evidence);
   const shown = group.filter((each) => each.evidence?.count !== 0);
   return {
     ...statusRow({ status: 'met', detail, evidence }, name),

@@ -1,6 +1,6 @@
 // One row for each thing that a gate had to show, over all its tests and its campaign.
 
-import type { EvidenceUnit } from '../../../../checkers/item-evidence.ts';
+import { type EvidenceUnit, longestTimesText } from '../../../../checkers/item-evidence.ts';
 import { type StatusRow, worstFirst } from '../../../../reports/html/status-list.ts';
 import { omissionsByReason } from '../../../../reports/model/verdict/unchecked-items.ts';
 import { capitalized } from '../../../../reports/model/violation/describe-violation.ts';
@@ -47,7 +47,7 @@ const totaledUnits: readonly EvidenceUnit[] = [
 export function withoutTotal(row: StatusRow): StatusRow {
   const { status, evidence, places } = row;
   const hasTotal = status === 'met' && evidence !== undefined && totaledUnits.includes(evidence.unit);
-  return hasTotal ? { ...row, detail: `held in ${places}` } : row;
+  return hasTotal ? { ...row, detail: `held in ${places}${longestTimesText(evidence)}` } : row;
 }
 
 /** Thresholds have their own rows, as requirements. After a harness failure, the other items of a test say nothing about the system. */

@@ -8,7 +8,7 @@ import { addedMarkOf } from '../../../../checkers/history/added-calls.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { unchecked } from '../../../../checkers/unchecked-item.ts';
 import type { NodeName } from '../../../core/environment.ts';
-import { nanosPerSecond } from '../../../core/time/clock.ts';
+import { nanosPerMs, nanosPerSecond } from '../../../core/time/clock.ts';
 import { isInferredBasis, type LeaderLine, liveClaims } from '../../../facts/leader-claims.ts';
 import { failoverGoal } from '../../names/goals.ts';
 import type { CheckedRun } from '../../outcomes/check.ts';
@@ -28,6 +28,8 @@ interface Isolation {
   readonly seconds: number;
   /** A node that acknowledged a write meanwhile, and was not cut off. */
   readonly writer: NodeName | undefined;
+  /** From the cut until that write was acknowledged; 0 without one. */
+  readonly failoverMs: number;
   /** All nodes that acknowledged a write meanwhile. */
   readonly servers: readonly NodeName[];
   /** One of those writes came in its second half. */
@@ -63,7 +65,7 @@ function isolationOf(
   { plan, timeline }: JudgedRun,
   leaders: readonly LeaderLine[],
 ): Isolation {
-  const { from, to, appliedIndex, healIndex = timeline.history.length, outcome } = span;
+  const { from, struckAt, to, appliedIndex, healIndex = timeline.history.length, outcome } = span;
   const nodes = cutOffNodes(outcome.evidence, plan.nodes);
   const { shape, leaderBasis = 'none' } = outcome.evidence;
   const isAimed = shape === 'leader' && leaderBasis !== 'none';
@@ -90,12 +92,14 @@ function isolationOf(
           ({ node = '', term, time }) =>
             term !== undefined && !nodes.includes(node) && from < time && time <= to + claimDelayNanos,
         );
+  const takeover = acknowledged.find(({ node = '' }) => isReplaced && !nodes.includes(node));
   return {
     nodes,
     hasLeader: (isAimed || isClaimed) && !(isInferred && isDisturbed),
     isDoubtful: (isAimed || isClaimed) && isInferred && isDisturbed,
     seconds: (to - from) / nanosPerSecond,
-    writer: writers.find((node) => isReplaced && !nodes.includes(node)),
+    writer: takeover && (takeover.node ?? ''),
+    failoverMs: takeover === undefined ? 0 : Math.ceil((takeover.time - struckAt) / nanosPerMs),
     servers: [...new Set(writers)],
     hasServedLate: acknowledged.some(({ time }) => time > (from + to) / 2),
     isFirstFailover: addedMarkOf(timeline.history, span.startIndex) === 'failover',
@@ -109,7 +113,11 @@ function leaderReplaced(isolations: readonly Isolation[]): CountedItem | undefin
   const [first] = failovers;
   if (first === undefined) return undefined;
   const detail = `${first.writer} acknowledged a write while a partition of ${list(first.nodes)} cut off the leader`;
-  return met(failoverGoal, detail, { count: failovers.length, unit: 'failovers' });
+  return met(failoverGoal, detail, {
+    count: failovers.length,
+    unit: 'failovers',
+    longestMs: longestOf(failovers),
+  });
 }
 
 /** Whichever node leads, if any does, it has been cut off. */
@@ -120,7 +128,11 @@ function eachNodeSpared(
   const spared = isolations.flatMap((each) => (each.writer === undefined ? [] : each.nodes));
   if (!nodes.every((node) => spared.includes(node))) return undefined;
   const detail = 'no leader was known, and each node was cut off in turn while another acknowledged a write';
-  return met(failoverGoal, detail, { count: 1, unit: 'failovers' });
+  return met(failoverGoal, detail, { count: 1, unit: 'failovers', longestMs: longestOf(isolations) });
+}
+
+function longestOf(isolations: readonly Isolation[]): number {
+  return Math.max(...isolations.map(({ failoverMs }) => failoverMs));
 }
 
 /** A leader that keeps serving needs no successor, unless the store claims that a majority serves. */

@@ -1,0 +1,71 @@
+// For how long the clients of a run went without a successful operation: at all, and after a heal. Pure.
+
+import type { FaultSpan } from '../faults/fault-spans.ts';
+import type { History } from '../history/history.ts';
+import type { ItemEvidence } from '../item-evidence.ts';
+import { rangeOf } from './coverage-item.ts';
+
+/** Nanoseconds since the start of the history. */
+interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A shorter time without a call in flight is part of the load's pace. */
+const minPauseNanos = 1e9;
+
+/** A recovery is the part of a wait that follows a heal, with no fault active. So a relapse counts, and the next fault's outage does not. */
+export function longestWaits(
+  history: History,
+  spans: readonly FaultSpan[],
+): Required<Pick<ItemEvidence, 'longestMs' | 'longestOutageMs'>> {
+  const healed = healedPeriods(history, spans);
+  let [recovery, outage] = [0, 0];
+  for (const { from, to } of waitsForSuccess(history)) {
+    outage = Math.max(outage, to - from);
+    if (to - from <= recovery) continue;
+    for (const period of healed)
+      recovery = Math.max(recovery, Math.min(to, period.to) - Math.max(from, period.from));
+  }
+  return { longestMs: Math.ceil(recovery / 1e6), longestOutageMs: Math.ceil(outage / 1e6) };
+}
+
+/**
+ * The times after the set-up in which clients called and no operation succeeded. A pause of all clients, such as the quiet time,
+ * is no outage. But clients slow down during one, so a pause interrupts a wait only if it is longer than that wait.
+ */
+function* waitsForSuccess(history: History): Generator<Period> {
+  const { from: start } = rangeOf(history, ['warm-up', 'main']);
+  let wait: { from: number; to: number } | undefined;
+  let inFlight = 0;
+  for (let index = start; index < history.length; index++) {
+    const isCall = history.type(index) === 'invoke';
+    if (history.isNemesis(index) || (!isCall && history.partner(index) < start)) continue;
+    const time = history.time(index);
+    if (wait && inFlight === 0 && time - wait.to > Math.max(minPauseNanos, wait.to - wait.from)) {
+      yield wait;
+      wait = undefined;
+    }
+    wait ??= { from: time, to: time };
+    wait.to = time;
+    inFlight += isCall ? 1 : -1;
+    if (history.type(index) !== 'ok') continue;
+    yield wait;
+    wait = { from: time, to: time };
+  }
+  if (wait !== undefined) yield wait;
+}
+
+/** From each heal that left no fault active until the next fault, in order. */
+function healedPeriods(history: History, spans: readonly FaultSpan[]): readonly Period[] {
+  const sorted = spans.toSorted((a, b) => a.struckAt - b.struckAt);
+  const periods: Period[] = [];
+  let from = 0;
+  for (const [i, { appliedIndex, endIndex = appliedIndex }] of sorted.entries()) {
+    // Some faults, such as a snapshot, leave nothing to heal.
+    from = Math.max(from, history.time(endIndex));
+    const to = sorted[i + 1]?.struckAt ?? Infinity;
+    if (from < to) periods.push({ from, to });
+  }
+  return periods;
+}
