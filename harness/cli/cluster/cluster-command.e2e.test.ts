@@ -3,6 +3,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { followLinks } from '../../serve/follow-links.fixture.ts';
 import { eventually, processesIn, type Workplace, workplace } from '../end-to-end/compiled-tool.fixture.ts';
 import { runIn } from '../end-to-end/tool-in-process.fixture.ts';
 
@@ -110,6 +111,12 @@ describe('a session on the correct register', () => {
     expect(output).toContain(reason);
   });
 
+  test('has no dead link in serve', async () => {
+    const { dead } = await followLinks(join(cluster.place.path, 'faultline-runs'));
+    // A running node may remove a file after it was listed.
+    expect(dead.filter((link) => !link.includes('/nodes/'))).toEqual([]);
+  });
+
   test('is valid, and leaves only its run directory', async () => {
     const output = await cluster.run('down');
     expect(output).toMatch(/^0 VALID/);
@@ -134,4 +141,5 @@ test('convicts a stale read on Ctrl-C, and saves a scenario that shows it again'
   const [, command = ''] = /^ +faultline (test .*)$/m.exec(stdout) ?? [];
   const again = await cluster.place.start(...command.split(' '), '--env=sim', '--seed=1');
   expect(again.stdout).toMatch(/^INVALID.*stale read on key x/);
+  expect(await followLinks(join(cluster.place.path, 'faultline-runs'))).toEqual({ dead: [], back: [] });
 });

@@ -8,6 +8,7 @@ import type { Gate } from '../../campaigns/gate/gate.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { root } from '../../repository/documents.fixture.ts';
+import { followLinks } from '../../serve/follow-links.fixture.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 
@@ -108,6 +109,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     for (const { attempts } of Object.values(results)) {
       expect(await latest('merged', `${attempts.at(-1)?.folder}/history.jsonl`)).not.toBe('');
     }
+    expect((await followLinks(join(place.path, 'merged'))).dead).toEqual([]);
   });
 
   it('repeats only a campaign that was too short, with other limits', async () => {

@@ -5,6 +5,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { followLinks } from '../../serve/follow-links.fixture.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const scenario = `import { key } from './key.mjs';
@@ -47,6 +48,13 @@ describe('a run that was a scenario', { timeout: 300_000 }, () => {
     expect((await place.start(...gate)).exitCode).toBe(exitCodes.violation);
     await writeFile(pathOf('copy'), text.replace(' --mutant stale-read', ''));
     expect((await place.start(...gate)).exitCode).toBe(exitCodes.valid);
+  });
+
+  it('has reruns that lead back to it, and no dead link', async () => {
+    const { dead, back } = await followLinks(join(place.path, 'faultline-runs'));
+    expect(dead).toEqual([]);
+    for (const command of ['why', 'keep'])
+      expect(back).toContainEqual(expect.stringMatching(`^${command}/TIME/.+ → old-leader/TIME$`));
   });
 
   it('is kept with the runs so far after Ctrl-C', async () => {
