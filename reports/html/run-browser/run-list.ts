@@ -86,15 +86,16 @@ ${
 
 function row(run: RunListing, i: number): Html[] {
   const directory = runPath(run.id);
-  const isChecked = run.conclusion !== 'unfinished' && run.conclusion !== 'unreadable';
+  // A gate or a campaign has a report from its start, and a run has the live view until it ends.
   const isLive = run.conclusion === 'unfinished' && run.kind === undefined;
+  const hasReport = !isLive && run.conclusion !== 'unreadable';
   const { claim, story: symptom } = sentenceParts(run);
   const story = run.cause === undefined ? symptom : `Cause: ${run.cause}`;
   return [
     run.kind !== undefined
       ? html`<small class="quiet">${run.kind}</small>`
       : html`<input type="checkbox" name="run" value="${run.id}" aria-label="compare run ${i + 1}">`,
-    html`<a class="whole" href="${directory}${isChecked ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(startText(run))} · <a href="${directory}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
+    html`<a class="whole" href="${directory}${hasReport ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(startText(run))} · <a href="${directory}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
     badge(lookOf(run)),
     html`<span class="claim">${prose(shortened(claim, 200))}</span>${story === '' ? undefined : html`<small class="quiet story">${prose(shortened(story, 200))}</small>`}`,
     html`<span class="whole">${prose(shortened(systemText(run), 200))}</span><br><small class="quiet">${prose(circumstancesOf(run).join(' · '))}</small>`,
