@@ -103,7 +103,9 @@ it('a gate with a campaign', async () => {
   const back = ['gate/TIME/a/TIME → gate/TIME', 'gate/TIME/fuzz → gate/TIME'];
   const whileRunning = async (): Promise<void> => {
     expect(await followLinks(root)).toEqual({ dead: [], back });
-    expect(await readFile(join(directory, 'report.html'), 'utf8')).toContain('No verdict yet on the gate');
+    const page = await readFile(join(directory, 'report.html'), 'utf8');
+    expect(page).toContain('No verdict yet on the gate');
+    expect(page).toContain('1 test: 1 valid; the gate did not finish');
   };
   await runGate(gateOf([[testCase('a', { words: small }), undefined]], { fuzz: {} }), directory, {
     budgetMs: Infinity,

@@ -106,6 +106,8 @@ it('a gate is listed with its counts and its mutants, while it runs and when it 
 it('a running gate is never valid, and has the findings of its running campaign', async () => {
   const passed = [testCase('a'), attempt('valid')] as const;
   const directory = await makeDirectory('gate/1');
+  writeGate(directory, gateOf([], { fuzz: {} }));
+  expect(await listedRows(root)).toEqual([expect.stringContaining('unfinished the gate did not finish')]);
   writeGate(directory, gateOf([passed]));
   expect(await listedRows(root)).toEqual([expect.stringContaining('unfinished 1 test: 1 valid')]);
   writeGate(directory, gateOf([passed], { fuzz: {} }));

@@ -9,13 +9,19 @@ import { gateDocument } from './reports/gate-document.ts';
 
 /** A violation is final, and nothing else is. */
 export function verdictSoFar(gate: Gate, today: string): GateVerdict {
-  const verdict = concludeGate(gate, today);
+  const { campaign, cells } = gate;
+  // A campaign without a result may be running, so it must not be called "not run".
+  const { fuzz: _, ...withoutFuzzing } = gate;
+  const verdict = concludeGate(campaign === undefined ? withoutFuzzing : gate, today);
   const conclusion = verdict.conclusion === 'violation' ? 'violation' : 'unknown';
+  const hasCounts = cells.length > 0 || campaign !== undefined;
   // A running campaign says so itself.
-  const isFuzzing = gate.campaign !== undefined && gate.campaign.ended === undefined;
-  const unfinished = `${subjectOf(gate)} did not finish (it was killed, or is still running)`;
-  const reason = isFuzzing ? verdict.reason : `${verdict.reason}; ${unfinished}`;
-  return { ...verdict, conclusion, ...verdictSentence(conclusion, reason) };
+  const isFuzzing = campaign !== undefined && campaign.ended === undefined;
+  const clauses = [
+    ...(hasCounts ? [verdict.reason] : []),
+    ...(isFuzzing ? [] : [`${subjectOf(gate)} did not finish (it was killed, or is still running)`]),
+  ];
+  return { ...verdict, conclusion, ...verdictSentence(conclusion, clauses.join('; ')) };
 }
 
 /** The page that the gate's runs lead back to until it has a verdict. */
