@@ -154,7 +154,8 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
       'violation',
     ]);
     expect(log[2]).toContain('(clock 30 s behind)');
-    expect(await violation.locator('.guesses').innerText()).toContain('not tested');
+    // No fault concerned the node that answered.
+    expect(await violation.locator('.guesses').count()).toBe(0);
     expect(await page.locator('#reproduce').textContent()).toContain(run.plan.command);
     expect(incidents).toEqual([]);
     await page.close();

@@ -71,7 +71,7 @@ describe('a run that was a scenario', { timeout: 300_000 }, () => {
 
   it('is not kept if the time budget ends before it has failed again', async () => {
     const { stdout, exitCode } = await place.start('keep', '--name', 'late', '--time-budget', '1ms');
-    expect(stdout).toMatch(/^Not kept: the violation was not reproduced in 0 runs/);
+    expect(stdout).toMatch(/^Not kept: the time ran out before a run had finished/);
     expect(existsSync(pathOf('late'))).toBe(false);
     expect(exitCode).toBe(exitCodes.unknown);
   });
