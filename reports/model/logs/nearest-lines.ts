@@ -6,6 +6,7 @@ import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import type { LogLine, NodeLog } from '../../../harness/run-directory/watched-nodes.ts';
 import { findDetails } from '../../../harness/verdict/details.ts';
 import { incidentOf } from '../violation/incident.ts';
+import { certainAt } from '../violation/wrong-answers.ts';
 import { forbiddenLogExcerpts } from './forbidden-lines.ts';
 import { linesBeforeViolation, timedViolations } from './node-logs.ts';
 import { stallLogs } from './stall-logs.ts';
@@ -15,6 +16,10 @@ export interface NearLog {
   readonly lines: readonly string[];
 }
 
+interface NodeExcerpt extends NearLog {
+  readonly node: string;
+}
+
 const maxNodes = 5;
 const maxCrashes = 3;
 const linesAfter = 3;
@@ -22,15 +27,20 @@ const maxLastWords = 12;
 /** A later line is about something else. */
 export const maxNanosAfter = 1e9;
 
-/** The node that gave the wrong answer or the acknowledgment comes first. */
+/** The nodes of its operations at the wrong answer, whose node comes first. A loss begins with the node that acknowledged the write. */
 export function counterexampleLogs(run: TestRun, counterexample: Counterexample): readonly NearLog[] {
-  const { node, time } = incidentOf(run.history, counterexample);
-  const nodes = new Set([node, ...counterexample.operations.map((operation) => operation.node)]);
-  return logsNear(
-    run,
-    time,
-    [...nodes].filter((each) => each !== undefined),
-  );
+  const { history } = run;
+  const incident = incidentOf(history, counterexample);
+  const answeredAt = certainAt(history, counterexample);
+  const operations = [history.operation(counterexample.culprit), ...counterexample.operations];
+  const nodes = new Set(operations.flatMap((operation) => operation?.node ?? []));
+  const atAnswer = logsNear(run, answeredAt, [...nodes]);
+  if (incident.node === undefined || incident.time === answeredAt) return atAnswer;
+  const isShownLater = ({ lines }: NearLog): boolean =>
+    atAnswer.some(
+      (later) => later.node === incident.node && lines.every((line) => later.lines.includes(line)),
+    );
+  return [...logsNear(run, incident.time, [incident.node]).filter((log) => !isShownLater(log)), ...atAnswer];
 }
 
 /** For the violations without a counterexample. What a check has quoted says more than the lines at a time. */
@@ -57,10 +67,11 @@ export function logBeforeCrash({
   return { title: `${node}'s log before the crash`, lines: lines.slice(-maxLastWords) };
 }
 
-function logsNear({ watched }: TestRun, time: number, nodes: readonly string[]): readonly NearLog[] {
+function logsNear({ watched }: TestRun, time: number, nodes: readonly string[]): readonly NodeExcerpt[] {
   return nodes
     .slice(0, maxNodes)
     .map((node) => ({
+      node,
       title: `${node}'s log nearest to ${momentText(time)}`,
       lines: linesAround(watched?.logs ?? [], node, time).map(timedLine),
     }))

@@ -51,7 +51,7 @@ export function logWindows(run: TestRun): LogWindow[] {
     return time === certain ? [proof] : [windowAround(time), proof];
   });
   for (const later of result.counterexamples?.slice(1, maxFullViolations) ?? [])
-    windows.push(windowAround(incidentOf(history, later).time));
+    windows.push(windowAround(incidentOf(history, later).time), windowAround(certainAt(history, later)));
   const missed = missedRecovery(history);
   // The cause of a stall is usually logged near the heal. Later lines tend to repeat, and the verdict quotes the last ones.
   if (missed !== undefined)
