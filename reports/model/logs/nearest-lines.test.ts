@@ -36,7 +36,7 @@ it('leads with the node that gave the wrong answer, and leaves out nodes that ha
 it('shows a lost write both where it was acknowledged and where it was missed', async () => {
   const quiet = Array.from({ length: 20 }, () => 'n3 read y');
   const run = await scriptedRun(['n1 write x 1', 'n2 write x 2', ...quiet, 'n1 write z 1', 'n1 cas x [1,3]']);
-  const chatter = Object.fromEntries([...'abcdefgh'].map((text, i) => [10 + i, text]));
+  const chatter = Object.fromEntries('abcdefgh'.split('').map((text, i) => [10 + i, text]));
   const logs = [logOf('n1', { 22: 'recovered no keys' }), logOf('n2', { 1: 'skipped the sync', ...chatter })];
   const [found] = run.result.counterexamples ?? [];
   assert(found);
