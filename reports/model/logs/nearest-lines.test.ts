@@ -24,6 +24,15 @@ it('takes earlier lines of any age, and later ones only from the next second', (
   expect(linesAround(logs, 'n1', 100 * second).map(({ text }) => text)).toEqual(['old', 'now', 'next']);
 });
 
+it('merges similar lines only if they do not fit', () => {
+  const textsOf = (count: number): string[] => {
+    const terms = Object.fromEntries(Array.from({ length: count }, (_, i) => [i, `term ${i}`]));
+    return linesAround([logOf('n1', terms)], 'n1', 100 * second).map(({ text }) => text);
+  };
+  expect(textsOf(2)).toEqual(['term 0', 'term 1']);
+  expect(textsOf(7)).toEqual(['term 6 (similar lines omitted)']);
+});
+
 it('leads with the node that gave the wrong answer, and leaves out nodes that had no part', async () => {
   const run = await scriptedRun(['n1 write x 1', 'n1 write x 2', 'n3 read x 1']);
   const logs = ['n1', 'n2', 'n3'].map((node) => logOf(node, { 1: `this is ${node}` }));

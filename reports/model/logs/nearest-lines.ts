@@ -82,9 +82,11 @@ function logsNear({ watched }: TestRun, time: number, nodes: readonly string[]):
 export function linesAround(logs: readonly NodeLog[], node: string, time: number): readonly LogLine[] {
   const all = logs.flatMap((log) => (log.node === node ? log.lines : [])).sort((a, b) => a.time - b.time);
   const after = all.filter((line) => time <= line.time && line.time <= time + maxNanosAfter);
+  const before = all.filter((line) => line.time < time);
+  // Lines that differ only in numbers, such as the terms of two leaders, all matter while they fit.
   return [
-    ...withoutRepeats(all.filter((line) => line.time < time)).slice(-linesBeforeViolation),
-    ...withoutRepeats(after).slice(0, linesAfter),
+    ...(before.length > linesBeforeViolation ? withoutRepeats(before).slice(-linesBeforeViolation) : before),
+    ...(after.length > linesAfter ? withoutRepeats(after).slice(0, linesAfter) : after),
   ];
 }
 
