@@ -30,7 +30,7 @@ export interface ItemEvidence {
   readonly unit: EvidenceUnit;
   /** For heals and failovers: the longest that one of them kept clients waiting for a successful operation. */
   readonly longestMs?: number;
-  /** For heals: the longest time without a successful operation, with or without an active fault. */
+  /** For heals: the longest time without a successful operation or write, with or without an active fault. */
   readonly longestOutageMs?: number;
 }
 
@@ -66,8 +66,7 @@ export function longestTimesText({ unit, longestMs, longestOutageMs }: ItemEvide
   const clause = (what: string, ms: number | undefined): string =>
     ms === undefined ? '' : `; longest ${what} ${durationText(ms * 1e6)}`;
   return (
-    clause(unit === 'failovers' ? 'failover' : 'recovery', longestMs) +
-    clause('time without a successful operation', longestOutageMs)
+    clause(unit === 'failovers' ? 'failover' : 'recovery', longestMs) + clause('outage', longestOutageMs)
   );
 }
 

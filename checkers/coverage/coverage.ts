@@ -27,6 +27,8 @@ export interface CoveragePlan {
   readonly requiredOnlyAfter?: readonly string[] | undefined;
   /** Whether one success at any time is enough for each required function. */
   readonly isOnceEnough?: boolean | undefined;
+  /** The functions whose success shows that the store has recovered. */
+  readonly progressCalls?: readonly string[] | undefined;
   /** The faults that were requested. */
   readonly faults: readonly FaultBandLike[];
   readonly targets?: readonly NamedTarget[] | undefined;
@@ -71,7 +73,10 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
         ...(required.length === 0 ? [anyCallItem(ok)] : []),
         ...required.map((f) => callItem(f, ok, spans.length === 0 ? [] : periodsOf(f, plan))),
         ...(hasPeriods(plan)
-          ? [...overlapItems(history, required, spans, ok), recoveryItem(history, spans, faultCount)]
+          ? [
+              ...overlapItems(history, required, spans, ok),
+              recoveryItem(history, spans, faultCount, plan.progressCalls),
+            ]
           : []),
       ];
       const isCovered = conclusionOf(items) === 'valid';

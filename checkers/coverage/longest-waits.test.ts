@@ -18,6 +18,8 @@ const refused = (...times: readonly number[]) =>
   times.flatMap((seconds) => at(seconds, [invoke(0, 'read'), fail(0, 'read')]));
 const cut = (seconds: number) => at(seconds, fault('cut', 'applied'));
 const heal = (seconds: number) => at(seconds, fault('heal', 'applied'));
+const written = (seconds: number) => at(seconds, done(2, 'write'));
+const unwritten = (seconds: number) => at(seconds, [invoke(2, 'write'), fail(2, 'write')]);
 const slowCall = (from: number, to: number) =>
   [at(from, [invoke(1, 'read')]), at(to, [ok(1, 'read')])].flat();
 
@@ -26,6 +28,31 @@ it.each<[string, readonly (readonly ScriptedOp[])[], recovery: number, outage: n
     'an outage goes on after the heal',
     [served(0), cut(1), refused(1, 2), heal(2), refused(3), served(4)],
     2,
+    4,
+  ],
+  [
+    'reads succeed while writes are refused',
+    [
+      written(0),
+      cut(0),
+      heal(1),
+      ...[1, 2, 3].flatMap((time) => [served(time), unwritten(time)]),
+      written(4),
+    ],
+    3,
+    4,
+  ],
+  [
+    'a heal takes time',
+    [
+      served(0),
+      cut(0),
+      at(1, fault('heal', 'applied').slice(0, 1)),
+      refused(1, 2, 3),
+      at(3, fault('heal', 'applied').slice(1)),
+      served(4),
+    ],
+    3,
     4,
   ],
   ['a call hangs for the whole recovery', [served(0), cut(1), heal(2), slowCall(2, 32)], 30, 30],
@@ -70,7 +97,7 @@ it.each<[string, readonly (readonly ScriptedOp[])[], recovery: number, outage: n
     { name: 'cut', from: ['cut'], to: ['heal'], colour: '' },
     { name: 'kill', from: ['kill'], to: ['start'], colour: '' },
   ]);
-  expect(longestWaits(history, spans)).toEqual({
+  expect(longestWaits(history, spans, ['write'])).toEqual({
     longestMs: recovery * 1_000,
     longestOutageMs: outage * 1_000,
   });

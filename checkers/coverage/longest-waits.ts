@@ -1,4 +1,4 @@
-// For how long the clients of a run went without a successful operation: at all, and after a heal. Pure.
+// For how long the clients of a run went without a successful operation, or without a successful write: at all, and after a heal. Pure.
 
 import type { FaultSpan } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
@@ -14,14 +14,22 @@ interface Period {
 /** A shorter time without a call in flight is part of the load's pace. */
 const minPauseNanos = 1e9;
 
-/** A recovery is the part of a wait that follows a heal, with no fault active. So a relapse counts, and the next fault's outage does not. */
+/**
+ * A recovery is the part of a wait that follows a heal, with no fault active. So a relapse counts, and the next fault's outage does not.
+ * `progressCalls` are the workload's writes. They are also timed alone, since a store that is read-only keeps answering reads.
+ */
 export function longestWaits(
   history: History,
   spans: readonly FaultSpan[],
+  progressCalls: readonly string[] = [],
 ): Required<Pick<ItemEvidence, 'longestMs' | 'longestOutageMs'>> {
   const healed = healedPeriods(history, spans);
   let [recovery, outage] = [0, 0];
-  for (const { from, to } of waitsForSuccess(history)) {
+  const waits = Iterator.concat(
+    waitsForSuccess(history, () => true),
+    waitsForSuccess(history, (f) => progressCalls.includes(f)),
+  );
+  for (const { from, to } of waits) {
     outage = Math.max(outage, to - from);
     if (to - from <= recovery) continue;
     for (const period of healed)
@@ -34,13 +42,14 @@ export function longestWaits(
  * The times after the set-up in which clients called and no operation succeeded. A pause of all clients, such as the quiet time,
  * is no outage. But clients slow down during one, so a pause interrupts a wait only if it is longer than that wait.
  */
-function* waitsForSuccess(history: History): Generator<Period> {
+function* waitsForSuccess(history: History, isTimed: (f: string) => boolean): Generator<Period> {
   const { from: start } = rangeOf(history, ['warm-up', 'main']);
   let wait: { from: number; to: number } | undefined;
   let inFlight = 0;
   for (let index = start; index < history.length; index++) {
     const isCall = history.type(index) === 'invoke';
     if (history.isNemesis(index) || (!isCall && history.partner(index) < start)) continue;
+    if (!isTimed(history.f(index))) continue;
     const time = history.time(index);
     if (wait && inFlight === 0 && time - wait.to > Math.max(minPauseNanos, wait.to - wait.from)) {
       yield wait;
@@ -56,14 +65,14 @@ function* waitsForSuccess(history: History): Generator<Period> {
   if (wait !== undefined) yield wait;
 }
 
-/** From each heal that left no fault active until the next fault, in order. */
+/** From the start of each heal that left no fault active until the next fault, in order. A restart's heal waits for the node. */
 function healedPeriods(history: History, spans: readonly FaultSpan[]): readonly Period[] {
   const sorted = spans.toSorted((a, b) => a.struckAt - b.struckAt);
   const periods: Period[] = [];
   let from = 0;
-  for (const [i, { appliedIndex, endIndex = appliedIndex }] of sorted.entries()) {
+  for (const [i, { appliedIndex, healIndex = appliedIndex }] of sorted.entries()) {
     // Some faults, such as a snapshot, leave nothing to heal.
-    from = Math.max(from, history.time(endIndex));
+    from = Math.max(from, history.time(healIndex));
     const to = sorted[i + 1]?.struckAt ?? Infinity;
     if (from < to) periods.push({ from, to });
   }

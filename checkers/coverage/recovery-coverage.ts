@@ -9,12 +9,21 @@ import type { CoverageItem } from './coverage-item.ts';
 import { longestWaits } from './longest-waits.ts';
 
 /** `count` is the number of faults that took effect. */
-export function recoveryItem(history: History, spans: readonly FaultSpan[], count: number): CoverageItem {
+export function recoveryItem(
+  history: History,
+  spans: readonly FaultSpan[],
+  count: number,
+  progressCalls?: readonly string[],
+): CoverageItem {
   if (
     faultCalls(history).some(({ f, outcome }) => f === awaitRecoveryCall && outcome.evidence.crashed === true)
   )
     return { ...notShown(recoveryGoal, 'writes stalled after a crash'), lacks: [{ of: 'recovery' }] };
-  const evidence = { count, unit: 'heals', ...(count > 0 && longestWaits(history, spans)) } as const;
+  const evidence = {
+    count,
+    unit: 'heals',
+    ...(count > 0 && longestWaits(history, spans, progressCalls)),
+  } as const;
   if (spans.length === 0) return met(recoveryGoal, 'there was no fault to recover from', evidence);
   const served = met(recoveryGoal, 'the system served clients after the last fault', evidence);
   // Some faults, such as a snapshot, leave nothing to heal. A heal that fails is a harness failure.

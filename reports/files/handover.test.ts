@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { noEvidence } from '../../harness/run-directory/explanation.ts';
 import type { TestRun } from '../../harness/run-directory/finished-run.ts';
 import { kill, scriptedRun, start } from '../testdata/scripted-run.ts';
 import { second } from '../testdata/synthetic-ops.ts';
@@ -41,4 +42,19 @@ it.each([
   ['a run that keeps its cluster', { config: { keep: true } }, command],
 ])('the check of a fix for %s', async (_, plan, expected) => {
   expect(fixCheck(await redRun(plan))).toBe(expected);
+});
+
+it('summary.md of a minimized run refers to the original, whose summary has the cause', async () => {
+  const run = await redRun();
+  const explanation = { ...noEvidence, format: 1, directory: 'store/why/1', sentence: 'kill n2' } as const;
+  const watched = { directory: 'store/why/1', leaders: [], logs: [] };
+  const parent = { kind: 'original-run', path: '../../run' } as const;
+  const minimized = summaryOf({ ...run, watched: { ...watched, explanation, parent } });
+  expect(minimized).toContain('To check a fix, use the command in `store/run/summary.md`.');
+  expect(minimized).not.toContain('--repeat');
+  const original = summaryOf({
+    ...run,
+    watched: { ...watched, minimized: { format: 1, path: 'a', explanation } },
+  });
+  expect(original).toContain('- kill n2\n- The minimized run is in store/why/1.');
 });

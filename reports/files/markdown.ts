@@ -17,7 +17,14 @@ import { counterexampleTitle, furtherViolations } from '../model/violation/descr
 import { raftParts } from '../model/violation/raft-steps.ts';
 import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
-import { courseParts, evidenceFiles, fixCheck } from './handover.ts';
+import {
+  assertionParts,
+  causeParts,
+  courseParts,
+  evidenceFiles,
+  fixCheck,
+  originalSummary,
+} from './handover.ts';
 import { codeBlock, escapedMarkdown, fittingMarkdown, inCode, verdictIcons } from './markdown-text.ts';
 
 export const markdownReport: Report = {
@@ -39,7 +46,7 @@ function summary(run: TestRun): string {
     ...factLines(run).map(escapedMarkdown),
     ...(plan.command === '' ? [] : [`Repeat: ${inCode(plan.command)}`]),
     ...(isInvalid ? nextSteps(run) : []),
-    ...(isInvalid ? courseParts(run).map(markdownOf) : []),
+    ...(isInvalid ? [...causeParts(run), ...courseParts(run), ...assertionParts(run)].map(markdownOf) : []),
     ...raftParts(run).map(markdownOf),
     ...counterexamples.flatMap((each) => [
       `### ${escapedMarkdown(counterexampleTitle(each))}`,
@@ -54,15 +61,19 @@ function summary(run: TestRun): string {
 }
 
 function nextSteps(run: TestRun): readonly string[] {
-  const [command, directory] = [fixCheck(run), run.watched?.directory];
-  return [
-    ...(command === undefined
-      ? []
-      : [`Check a fix (exits with 0 if every run is valid): ${inCode(command)}`]),
-    ...(directory === undefined
-      ? []
-      : [`Files in ${inCode(directory)}: ${evidenceFiles(run).map(inCode).join(', ')}.`]),
-  ];
+  const directory = run.watched?.directory;
+  const files = evidenceFiles(run).map(inCode).join(', ');
+  return [...fixLines(run), ...(directory === undefined ? [] : [`Files in ${inCode(directory)}: ${files}.`])];
+}
+
+function fixLines(run: TestRun): readonly string[] {
+  const original = originalSummary(run);
+  if (original !== undefined)
+    return [`This run may be too short to be valid. To check a fix, use the command in ${inCode(original)}.`];
+  const command = fixCheck(run);
+  return command === undefined
+    ? []
+    : [`Check a fix (exits with 0 if every run is valid): ${inCode(command)}`];
 }
 
 function logBlock({ title, lines }: NearLog): string {

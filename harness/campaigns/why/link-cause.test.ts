@@ -31,7 +31,7 @@ it("a violation's page leads to why, and afterwards shows the cause", async () =
     /Kill n1: a stale read.*href="..\/why\/run%201\/report.html"/s,
   );
   expect(page).not.toContain('Find the cause');
-  expect((await readdir(directory)).sort()).toEqual([minimizedFile, 'report.html']);
+  expect((await readdir(directory)).sort()).toEqual([minimizedFile, 'report.html', 'summary.md']);
   expect(await readMinimized(directory, () => {})).toEqual(JSON.parse(stored));
 });
 

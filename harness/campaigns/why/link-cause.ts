@@ -1,7 +1,8 @@
-// Adds the cause that `why` found to the page of the original run, which is the one that people have open and forward.
+// Adds the cause that `why` found to the page and the summary of the original run, which are those that people have open and forward.
 
 import { realpath } from 'node:fs/promises';
 import { relative } from 'node:path';
+import { markdownReport } from '../../../reports/files/markdown.ts';
 import { htmlReport } from '../../../reports/html/html-report.ts';
 import { type Minimized, minimizedFile, readExplanation } from '../../run-directory/explanation.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
@@ -21,5 +22,6 @@ export async function linkCause({ directory, run }: OriginalRun, minimizedDirect
   const files = openRunDirectory(directory);
   await files.write(minimizedFile, `${JSON.stringify(minimized)}\n`);
   const watched = { leaders: [], logs: [], ...run.watched, minimized };
-  for (const page of htmlReport.render({ ...run, watched })) await files.write(page.path, page.content);
+  const rendered = [htmlReport, markdownReport].flatMap((report) => report.render({ ...run, watched }));
+  for (const file of rendered) await files.write(file.path, file.content);
 }

@@ -53,7 +53,7 @@ function patternOf(values: readonly string[]): RegExp {
   const spellings = [...new Set(values.flatMap(spellingsOf))].sort((a, b) => b.length - a.length);
   const alternatives = spellings.map((text) =>
     // A word or a number may be part of a harmless longer one.
-    /^(?:[a-z]{1,11}|\d+)$/i.test(text) ? `\\b${text}\\b` : RegExp.escape(text),
+    /^(?:[a-z]{1,11}|\w{1,5}|\d+)$/i.test(text) ? `\\b${text}\\b` : RegExp.escape(text),
   );
   const encoded = values.flatMap(inBase64).map((text) => RegExp.escape(text));
   return new RegExp([...alternatives, ...encoded].join('|') || '(?!)', 'g');

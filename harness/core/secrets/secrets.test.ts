@@ -7,6 +7,8 @@ it.each([
   ['STORE_PASSWORD', 'x7Kq2', ['x7Kq2']],
   ['STORE_PASSWORD', 'test', []],
   ['AUTH_TIMEOUT', '100ms', []],
+  ['KEY_ENCODING', 'utf8', []],
+  ['BYPASS_RATIO', '0.25', []],
   ['LOGIN', 'madeup-s3cret-77', ['madeup-s3cret-77']],
   ['DATABASE', 'db://app:hunter2@db/main', ['hunter2']],
   ['DATABASE', 'Host=db;Password=hunter2;Port=1', ['hunter2']],

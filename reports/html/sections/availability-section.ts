@@ -70,9 +70,12 @@ function faultsCell(spans: readonly ShadedSpan[]): Html {
   })}`;
 }
 
-function firstAnswerText({ period, firstAnswer }: FaultImpact): string {
+function firstAnswerText({ period, firstAnswer, nextFaultAt = Infinity }: FaultImpact): string {
   if (!period.isHealed) return '–';
-  return firstAnswer === undefined ? 'none in the run' : durationText(firstAnswer);
+  if (firstAnswer === undefined) return 'none in the run';
+  return (
+    durationText(firstAnswer) + (period.to + firstAnswer > nextFaultAt ? ' (next fault came first)' : '')
+  );
 }
 
 function recoveryText({ period, before, recovered, nextFaultAt }: FaultImpact): string {

@@ -44,7 +44,7 @@ ${gaps.map((gap) => html`<p class="quiet">${prose(gap)}</p>`)}`;
 function minimizedLink({ path, explanation }: Minimized, shown: Explanation): Html {
   const link = html`<a href="${reportAddress(path)}">Open the minimized run</a> <span class="quiet">in ${code(explanation.directory)}</span>`;
   return explanation === shown
-    ? html`<p><code>faultline why</code> found this in a smaller run, whose operation numbers and times are used in this section. ${link}</p>`
+    ? html`<p><code>faultline why</code> found this in a smaller run, which this section describes. ${link}</p>`
     : html`<p><code>faultline why</code> has minimized this run again. ${link}</p>`;
 }
 

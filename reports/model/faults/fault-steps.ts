@@ -56,7 +56,7 @@ export function faultSteps(
     const subject = nodes.length === 1 && words.stopsNodes ? 'it' : leader;
     const role = leader === undefined ? '' : ` while ${subject} ${leading}`;
     const instead = replacing.has(span) ? ' instead' : '';
-    const at = words.stopsNodes ? stoppedAt(history, span, nodes, operations) : span.from;
+    const at = words.stopsNodes ? stoppedAt(history, span, nodes, operations) : span.struckAt;
     const injected = [harm + instead + role + placeText(span, calls, run), ...next].map((text) => ({
       at,
       text,
@@ -157,7 +157,7 @@ export function groupByHeal(
 /** A node was stopped after its last response. */
 function stoppedAt(
   history: History,
-  { from, appliedIndex }: FaultSpan,
+  { struckAt, appliedIndex }: FaultSpan,
   nodes: readonly string[],
   operations: readonly Operation[],
 ): number {
@@ -166,5 +166,5 @@ function stoppedAt(
       ({ node, completedAt }) => completedAt < appliedIndex && node !== undefined && nodes.includes(node),
     )
     .map(({ completedAt }) => history.time(completedAt) + 1);
-  return Math.max(from, ...answered);
+  return Math.max(struckAt, ...answered);
 }

@@ -8,7 +8,7 @@ import { findDetails } from '../../../harness/verdict/details.ts';
 import { incidentOf } from '../violation/incident.ts';
 import { certainAt } from '../violation/wrong-answers.ts';
 import { forbiddenLogExcerpts } from './forbidden-lines.ts';
-import { linesBeforeViolation, timedViolations } from './node-logs.ts';
+import { linesBeforeViolation, momentsOfViolations } from './node-logs.ts';
 import { stallLogs } from './stall-logs.ts';
 
 export interface NearLog {
@@ -48,23 +48,24 @@ export function otherViolationLogs(run: TestRun): readonly NearLog[] {
   const { result, plan } = run;
   const crashes = Map.groupBy(findDetails(result, 'crashes') ?? [], ({ site }) => site).values();
   const quoted = [
-    ...crashes.take(maxCrashes).flatMap((alike) => alike.slice(0, 1).map(logBeforeCrash)),
+    ...crashes
+      .take(maxCrashes)
+      .flatMap((alike) => alike.slice(0, 1).map((crash) => logBeforeCrash(crash, crash.time))),
     ...forbiddenLogExcerpts(result).map(({ place, lines }) => ({ title: `Log of ${place}`, lines })),
     ...stallLogs(result).map(({ node, lines }) => ({ title: `Last log lines of ${node}`, lines })),
   ].filter(({ lines }) => lines.length > 0);
-  const [first] = timedViolations(run);
-  return quoted.length > 0 || first === undefined ? quoted : logsNear(run, first.time, plan.nodes);
+  if (quoted.length > 0) return quoted;
+  const [time] = momentsOfViolations(run);
+  return time === undefined ? [] : logsNear(run, time, plan.nodes);
 }
 
-export function logBeforeCrash({
-  node,
-  lastWords,
-}: {
-  readonly node: string;
-  readonly lastWords: string;
-}): NearLog {
+export function logBeforeCrash(
+  { node, lastWords }: { readonly node: string; readonly lastWords: string },
+  time?: number,
+): NearLog {
   const lines = lastWords.split(/\r?\n/).filter((line) => line.trim() !== '');
-  return { title: `${node}'s log before the crash`, lines: lines.slice(-maxLastWords) };
+  const when = time === undefined ? '' : ` at ${momentText(time)}`;
+  return { title: `${node}'s log before the crash${when}`, lines: lines.slice(-maxLastWords) };
 }
 
 function logsNear({ watched }: TestRun, time: number, nodes: readonly string[]): readonly NodeExcerpt[] {

@@ -60,13 +60,7 @@ export function logWindows(run: TestRun): LogWindow[] {
       to: Math.min(missed.deadline, missed.healedAt + maxWindowNanos),
       moments: [missed.healedAt],
     });
-  // A property may fail minutes after the action that it is about.
-  const cited = (stepReports(run) ?? []).flatMap((report) => citedActions(run, report).slice(0, 1));
-  const moments = [
-    ...cited.map(({ index }) => history.time(index)),
-    ...timedViolations(run).map(({ time }) => time),
-  ];
-  windows.push(...moments.slice(0, shownViolations).map(windowAround));
+  windows.push(...momentsOfViolations(run).slice(0, shownViolations).map(windowAround));
   const merged: LogWindow[] = [];
   for (const window of windows.sort((a, b) => a.from - b.from)) {
     const last = merged.at(-1);
@@ -77,6 +71,15 @@ export function logWindows(run: TestRun): LogWindow[] {
     }
   }
   return merged;
+}
+
+/** For violations without a counterexample. A property may fail minutes after the action that it is about, so that comes first. */
+export function momentsOfViolations(run: TestRun): readonly number[] {
+  const cited = (stepReports(run) ?? []).flatMap((report) => citedActions(run, report).slice(0, 1));
+  return [
+    ...cited.map(({ index }) => run.history.time(index)),
+    ...timedViolations(run).map(({ time }) => time),
+  ];
 }
 
 function windowAround(time: number): LogWindow {

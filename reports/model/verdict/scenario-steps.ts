@@ -3,6 +3,7 @@
 import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { momentText } from '../../../checkers/time-text.ts';
 import { stepField } from '../../../harness/facts/scenario-end.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { safeLine, shortened } from '../../text/safe-text.ts';
@@ -17,7 +18,11 @@ interface Step {
 }
 
 /** One line for each. Of the calls that a line makes in a row, it has the last. */
-export function scenarioSteps({ plan, history }: TestRun, maxLines: number): readonly string[] {
+export function scenarioSteps(
+  { plan, history }: TestRun,
+  maxLines: number,
+  isTimed = false,
+): readonly string[] {
   if (plan.scenario === undefined) return [];
   const steps: Step[] = [];
   for (const invocation of history) {
@@ -29,7 +34,10 @@ export function scenarioSteps({ plan, history }: TestRun, maxLines: number): rea
     const count = isRepeat ? (steps.pop()?.count ?? 0) + 1 : 1;
     steps.push({ place, invocation, completion: history.op(end), count });
   }
-  const lines = steps.slice(0, maxLines).map((step) => safeLine(shortened(stepText(step), maxLineLength)));
+  const lines = steps.slice(0, maxLines).map((step) => {
+    const time = isTimed ? `${momentText(step.invocation.time)}: ` : '';
+    return time + safeLine(shortened(stepText(step), maxLineLength));
+  });
   return steps.length > maxLines ? [...lines, `and ${steps.length - maxLines} more`] : lines;
 }
 

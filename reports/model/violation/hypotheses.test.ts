@@ -162,9 +162,11 @@ describe('hypotheses', () => {
       }));
       return hypotheses({ ...run, watched: { leaders, logs: [] } }, found).join('\n');
     };
-    expect(saidWith([0, 'n1', 3], [9, 'n1'], [9.9, 'n2', 4])).toContain(
-      'n2 had just become leader: it was first seen as leader (term 4) at 9.900 s, 105 ms before operation 3 completed.\nThe new leader may',
+    expect(saidWith([0, 'n1', 3], [9, 'n1'], [10.004, 'n2', 4])).toContain(
+      'n2 had just become leader: it was first seen as leader (term 4) at 10.004 s, 1 ms before operation 3 completed.\nThe new leader may',
     );
+    // The write that it missed came after its election.
+    expect(saidWith([0, 'n1', 3], [9, 'n1'], [9.9, 'n2', 4])).not.toContain('The new leader may');
     const elsewhere = saidWith([0, 'n1', 3], [9, 'n1'], [9.9, 'n4', 4]);
     expect(elsewhere).toContain('n4 had just become leader');
     expect(elsewhere).not.toContain('The new leader may');

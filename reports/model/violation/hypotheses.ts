@@ -6,6 +6,7 @@ import { asSuspectedLoss } from '../../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../../checkers/faults/node-faults.ts';
+import type { Operation } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../../checkers/known-violations.ts';
 import { missedChange } from '../../../checkers/linearizability/explain/deleted-key.ts';
@@ -72,8 +73,12 @@ function earlyAnswer(
   counterexample: Counterexample,
   { newLeadership }: NodeStates,
 ): string[] {
-  const { shape, culprit } = counterexample;
+  const { shape, culprit, operations } = counterexample;
   if (newLeadership === undefined || newLeadership.node !== history.node(culprit)) return [];
+  // What completed after it had taken over is not its predecessor's.
+  const isLater = ({ completedAt }: Operation): boolean =>
+    completedAt < culprit && history.time(completedAt) > newLeadership.from;
+  if (operations.some(isLater)) return [];
   const mayBeUnapplied = lostShapes.includes(shape)
     ? !isGoneAfterWrite(history, counterexample)
     : staleShapes.includes(shape);

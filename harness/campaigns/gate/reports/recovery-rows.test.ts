@@ -33,9 +33,7 @@ it('every report has the longest times of all tests and trials', () => {
     passed('b', [recovery({ longestMs: 500, longestOutageMs: 900 }), failover(1_200)]),
   ];
   for (const report of reportsOf(gateOf(tests, { fuzz: {}, campaign }))) {
-    expect(report).toContain(
-      'eld in 2 tests and fuzzing; longest recovery 30 s; longest time without a successful operation 42 s',
-    );
+    expect(report).toContain('eld in 2 tests and fuzzing; longest recovery 30 s; longest outage 42 s');
     expect(report).toContain('3 failovers completed; longest failover 1.2 s');
   }
 });

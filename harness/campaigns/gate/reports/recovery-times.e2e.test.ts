@@ -21,7 +21,8 @@ interface Line {
 
 /** For a history whose only faults are partitions of the leader, and whose clients never pause. */
 function timesIn(lines: readonly Line[]): Readonly<Record<'recovery' | 'outage' | 'failover', number[]>> {
-  const calls = lines.filter(({ process }) => process !== 'nemesis');
+  // Every gap between successes is part of one between successful writes.
+  const calls = lines.filter(({ f }) => f === 'write' || f === 'cas');
   const successes = calls.filter(({ type }) => type === 'ok').map(({ time }) => time);
   const applied = (f: string) => lines.filter((line) => line.f === f && line.value?.status === 'applied');
   const [cuts, heals] = [applied('start-partition'), applied('stop-partition')];
@@ -29,12 +30,13 @@ function timesIn(lines: readonly Line[]): Readonly<Record<'recovery' | 'outage' 
     const times = [from, ...successes.filter((time) => from < time && time < to), to];
     return times.slice(1).map((time, i) => time - (times[i] as number));
   };
-  const cutAt = (cut: Line): number =>
-    lines.findLast(({ f, type, time }) => f === cut.f && type === 'invoke' && time <= cut.time)?.time ?? 0;
+  const begunAt = (fault: Line): number =>
+    lines.findLast(({ f, type, time }) => f === fault.f && type === 'invoke' && time <= fault.time)?.time ??
+    0;
   const end = calls.at(-1)?.time ?? 0;
-  const recovery = heals.flatMap(({ time }) =>
-    gapsIn(time, cuts.map(cutAt).find((next) => next > time) ?? end),
-  );
+  const recovery = heals
+    .map(begunAt)
+    .flatMap((time) => gapsIn(time, cuts.map(begunAt).find((next) => next > time) ?? end));
   const failover = cuts.flatMap((cut) => {
     const [leader] =
       Object.entries(cut.value?.evidence?.grudge ?? {}).find(([, others]) => others.length > 1) ?? [];
@@ -44,10 +46,8 @@ function timesIn(lines: readonly Line[]): Readonly<Record<'recovery' | 'outage' 
       during.some(
         ({ process, type, time }) => process === write.process && type === 'invoke' && time <= write.time,
       );
-    const write = during.find(
-      (op) => op.type === 'ok' && op.f !== 'read' && op.node !== leader && hasBegun(op),
-    );
-    return write === undefined ? [] : [write.time - cutAt(cut)];
+    const write = during.find((op) => op.type === 'ok' && op.node !== leader && hasBegun(op));
+    return write === undefined ? [] : [write.time - begunAt(cut)];
   });
   return { recovery, outage: gapsIn(calls[0]?.time ?? 0, end), failover };
 }
@@ -76,9 +76,7 @@ it('a green gate gives the longest recovery, outage and failover of its historie
   const files = ['summary.md', 'report.html'].map((file) => readFile(join(directory, file), 'utf8'));
   for (const report of [stdout, ...(await Promise.all(files))]) {
     const text = report.replaceAll(/\s+/g, ' ');
-    expect(text).toContain(
-      `longest recovery ${recovery}; longest time without a successful operation ${outage}`,
-    );
+    expect(text).toContain(`longest recovery ${recovery}; longest outage ${outage}`);
     expect(text).toContain(`longest failover ${failover}`);
   }
 });

@@ -30,8 +30,8 @@ if (verb === 'get') {
       metadata: { name, uid, ownerReferences: owner === 'none' ? undefined : [{ uid: owner }] },
       spec: {
         nodeName: 'machine',
-        containers: [{ volumeMounts: process.env.LAB_NO_VOLUME ? [] : [{ name: 'data', mountPath: '/tmp' }] }],
-        volumes: [{ name: 'data', hostPath: { path: '/run/lab/data' } }],
+        containers: [{ name: 'db', volumeMounts: process.env.LAB_NO_VOLUME ? [] : [{ name: 'data', mountPath: '/tmp' }] }],
+        volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
       },
       status: { phase: 'Running', podIP },
     };

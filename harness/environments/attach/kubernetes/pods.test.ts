@@ -40,23 +40,30 @@ test('a replacement has the name of the pod that is gone, or its owner', () => {
 });
 
 const claim = { persistentVolumeClaim: { claimName: 'data-db-0' } };
+const hostPath = { hostPath: { path: '/srv' } };
 const emptyDir = { emptyDir: {} };
 
-/** A pod with one container for each list of mounts. */
+/** A pod with one container for each list of mounts. The last one is the default. */
 function podWith(...containers: (readonly [path: string, source: object, readOnly?: boolean])[][]) {
+  const annotations = { 'kubectl.kubernetes.io/default-container': `c${containers.length - 1}` };
   const spec = {
-    containers: containers.map((mounts) => ({
+    containers: containers.map((mounts, i) => ({
+      name: `c${i}`,
       volumeMounts: mounts.map(([mountPath, , readOnly]) => ({ name: mountPath, mountPath, readOnly })),
     })),
     volumes: containers.flat().map(([name, source]) => ({ name, ...source })),
   };
-  return podsOf(item('db-0', { spec }));
+  return podsOf(item('db-0', { spec, metadata: { annotations } }));
 }
 
 test.each([
   ['no volume', podWith([])],
   ['only a ConfigMap', podWith([['/etc/db', { configMap: { name: 'db' } }]])],
-  ['a read-only host path', podWith([['/etc/localtime', { hostPath: { path: '/etc/localtime' } }, true]])],
+  ['a read-only claim', podWith([['/data', claim, true]])],
+  ["the host's time zone", podWith([['/etc/localtime', hostPath]])],
+  ["an agent's socket", podWith([['/var/run/datadog', hostPath]])],
+  ['injected secrets', podWith([['/vault/secrets', emptyDir]])],
+  ['a volume for logs', podWith([['/var/log/app', emptyDir]])],
   ['only shared memory', podWith([['/dev/shm', emptyDir]])],
   ["only a sidecar's emptyDir", podWith([['/var/lib/proxy', emptyDir]], [])],
 ])('a pod with %s is neither killed nor deleted', (_, pods) => {
@@ -64,8 +71,13 @@ test.each([
   expect(whyIrreplaceable(pods)).toContain('no persistent volume');
 });
 
-test('a pod with an emptyDir may be killed, but not deleted', () => {
-  const pods = podWith([['/data', emptyDir]]);
+const stateless = { containers: [{ name: 'web', securityContext: { readOnlyRootFilesystem: true } }] };
+
+test.each([
+  ['an emptyDir', podWith([['/data', emptyDir]])],
+  ["an emptyDir and a sidecar's host path", podWith([['/host', hostPath]], [['/data', emptyDir]])],
+  ['a read-only root', podsOf(item('db-0', { spec: stateless }))],
+])('a pod with %s may be killed, but not deleted', (_, pods) => {
   expect(() => refuseEnds(pods)).not.toThrow();
   expect(whyIrreplaceable(pods)).toContain('no persistent volume');
 });

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { type KubectlSettings, kubectl } from './kubectl.ts';
-import { type DataLifetime, dataLifetime, storageShape } from './pod-storage.ts';
+import { type DataLifetime, dataLifetime, defaultContainerAnnotation, storageShape } from './pod-storage.ts';
 
 export interface Pod {
   readonly name: string;
@@ -35,6 +35,7 @@ const podShape = v.object({
     name: v.string(),
     namespace: v.optional(v.string(), 'default'),
     labels: v.optional(v.record(v.string(), v.string()), {}),
+    annotations: v.optional(v.record(v.string(), v.string()), {}),
     uid: v.pipe(v.string(), v.regex(/^[\w-]{8,}$/)),
     deletionTimestamp: v.optional(v.string()),
     ownerReferences: v.optional(v.array(v.object({ uid: v.string() }))),
@@ -74,7 +75,7 @@ export function parsePods(json: string): readonly Pod[] {
       machine: spec.nodeName,
       owner: metadata.ownerReferences?.[0]?.uid,
       phase: status.phase,
-      dataLifetime: dataLifetime(spec),
+      dataLifetime: dataLifetime(spec, metadata.annotations[defaultContainerAnnotation]),
       refused: whyRefused({ metadata, spec, status }),
     }))
     .sort((a, b) => byName.compare(a.name, b.name));
@@ -116,7 +117,7 @@ export function refuseEnds(pods: readonly Pod[]): void {
   const [node] = names;
   if (node === undefined) return;
   throw new EnvironmentError(
-    `${names.join(', ')}: a kill would destroy the store's data, because a new container starts without the files of the old one; mount a volume for the data, or choose other faults, such as partition or pause`,
+    `${names.join(', ')}: a kill would destroy the store's data, because a new container starts without the files of the old one; mount a volume for the data, or choose other faults, such as partition or pause. If the store is not the pod's first container, name it in the annotation ${defaultContainerAnnotation}`,
     { node },
   );
 }
