@@ -364,3 +364,27 @@ it('names the failed write that took effect', () => {
     /^write 12 at n1 \(reported as failed\), read 12 at n2:/,
   );
 });
+
+it('puts a kill that waited for its moment after the write that came meanwhile', () => {
+  const kill = { process: 'nemesis', f: 'kill' } as const;
+  const nodes = { n1: { status: 'applied', was: 'running', now: 'dead', struckAtEnd: true } };
+  const call = (f: string, time: number): NewOp[] => [
+    { process: 1, node: 'n2', f, key: 'k', type: 'invoke', time },
+    { process: 1, node: 'n2', f, key: 'k', type: 'ok', time: time + ms },
+  ];
+  const history = History.of([
+    { ...kill, type: 'invoke', time: 0 },
+    ...call('write', 100 * ms),
+    {
+      ...kill,
+      type: 'info',
+      time: 300 * ms,
+      value: { status: 'applied', evidence: { targets: ['n1'], nodes } },
+    },
+    ...call('read', 400 * ms),
+  ]);
+  const run = runOf(history, { plan: { nodes: ['n1', 'n2', 'n3'], faults: faultBands(faultNames) } });
+  const operations = history.operations();
+  const found = { shape: 'lost-write', operations, culprit: operations.at(-1)?.id, from: 0, to: 401 * ms };
+  expect(causeSentence(run, found as unknown as Counterexample)).toMatch(/^write at n2, kill n1, read/);
+});

@@ -3,6 +3,7 @@ import type { Failure } from '../../../checkers/actions/steps.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { parseSearch } from '../../client/search.ts';
+import { markdownReport } from '../../files/markdown.ts';
 import { RunView } from '../../html/run-view.ts';
 import { propertiesSection } from '../../html/sections/properties-section.ts';
 import { ms } from '../../testdata/synthetic-ops.ts';
@@ -90,4 +91,16 @@ it('the report links an ID to its operation, which a search for the ID finds too
   );
   const { operations } = view;
   expect(operations.between(0, Infinity, parseSearch('f:order 43', operations).holds)).toEqual([1]);
+});
+
+it('summary.md has the failed assertion and its actions', () => {
+  const run = runWith({
+    location: 'shop.mjs:4',
+    source: 'assert(isShipped)',
+    expected: '[]',
+    actual: '[\n  43\n]',
+  });
+  const [summary] = markdownReport.render({ ...run, verdict: { ...run.verdict, conclusion: 'violation' } });
+  expect(summary?.content).toContain('- At shop.mjs:4: assert(isShipped)');
+  expect(summary?.content).toContain('- 0.500 s: order 43 succeeded 400 ms before n1 was killed');
 });
