@@ -45,7 +45,7 @@ export const models: readonly ModelEntry[] = [
   },
   {
     name: 'weak-cas-register',
-    description: 'a cas-register whose cas may return false although the value matches',
+    description: 'a cas-register whose cas may be refused although the value matches',
     make: weakCasRegister,
     makeFromUnknown: () => fromAnyState(weakCasRegister()) as Model<unknown>,
   },

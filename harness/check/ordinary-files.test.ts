@@ -111,7 +111,14 @@ it.each([
   [3, { value: false }, '', 'VALID'],
   [1, { value: false }, '--model weak-cas-register', 'VALID'],
   [1, { type: 'fail' }, '', 'VALID'],
-  [1, { type: 'fail', error: 'version conflict' }, '', 'VALID'],
+  [1, { type: 'fail', error: 'not leader' }, '', 'VALID'],
+  [1, { type: 'info', error: 412 }, '', 'VALID'],
+  [1, { type: 'fail', error: 412 }, '', 'INVALID: spurious cas failure'],
+  [1, { type: 'fail', error: 'precondition failed' }, '', 'INVALID: spurious cas failure'],
+  [1, { type: 'fail', error: 'version conflict' }, '', 'INVALID: spurious cas failure'],
+  [1, { type: 'fail', status: 412 }, '', 'INVALID: spurious cas failure'],
+  [3, { type: 'fail', error: 412 }, '', 'VALID'],
+  [1, { type: 'fail', error: 412 }, '--model weak-cas-register', 'VALID'],
 ])(
   'a cas from %i while the value is 1, which ends with %j, is with %j %s',
   async (from, end, flags, verdict) => {
@@ -119,6 +126,16 @@ it.each([
     expect(await checkText(text, flags)).toMatch(new RegExp(`^${verdict}`));
   },
 );
+
+it.each([
+  ['412,', 'INVALID: spurious cas failure'],
+  ['412,the tag differs', 'INVALID: spurious cas failure'],
+  ['fail,', 'VALID'],
+])('a cas of the stored value whose row has the type and error %s is %s', async (cells, verdict) => {
+  const rows = ['write,1,0,1,200,', `cas,"[1,2]",2,3,${cells}`, 'read,1,4,5,200,'];
+  const text = ['f,value,start_ms,end_ms,type,error', ...rows].join('\n');
+  expect(await checkText(text)).toMatch(new RegExp(`^${verdict}`));
+});
 
 it.each([
   ['no messages before the timeout', 'UNKNOWN'],

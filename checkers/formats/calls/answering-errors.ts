@@ -16,6 +16,7 @@ import type { Json } from '../../json.ts';
 import { errorSubject } from '../../readings/error-subject.ts';
 import type { Reading } from '../../readings/reading.ts';
 import { plainName } from '../table/table-columns.ts';
+import { withFailedCalls } from './failed-calls.ts';
 import type { CallReader } from './known-calls.ts';
 
 interface Query {
@@ -112,11 +113,21 @@ export function absentUpdates(
   };
 }
 
+/** A failed cas was refused if it has a status such as 412 outside its error, and that error has no known meaning. */
+export const refusalStatuses: CallReader = (loaded, { skipResults }) => {
+  if (skipResults === true) return loaded;
+  const { history } = loaded;
+  const refused = completionsWhere(history, ({ f, outcome }) => f === 'cas' && outcome === 'fail')
+    .filter((end) => meaningOf(history.error(end)) === undefined)
+    .filter((end) => errorElsewhere(history, end, (meaning) => meaning === 'rejected') !== undefined);
+  return refused.length === 0 ? loaded : { ...loaded, history: withFailedCalls(history, [...refused]) };
+};
+
 /** By completion: why a call of `f` did not succeed. */
 function errorsOf(history: History, f: string): ReadonlyMap<number, OpError> {
   const errors = new Map<number, OpError>();
   for (const index of completionsWhere(history, (kind) => kind.f === f && kind.outcome !== 'ok')) {
-    const error = history.error(index) ?? errorElsewhere(history, index);
+    const error = history.error(index) ?? errorElsewhere(history, index, mayBeNothing);
     if (error !== undefined) errors.set(index, error);
   }
   return errors;
@@ -126,7 +137,11 @@ const errorFields =
   /(?:^|_)(?:err|error|errno|exception|status|code|reason|cause|message|msg|details?|result|response)$/;
 
 /** Some recorders put the error in place of the result, or in a field such as `status`. */
-function errorElsewhere(history: History, completion: number): OpError | undefined {
+function errorElsewhere(
+  history: History,
+  completion: number,
+  isWanted: (meaning: ErrorMeaning | undefined) => boolean,
+): OpError | undefined {
   const { columns, ext } = history.raw;
   const hasResult = columns.value[completion] !== columns.value[history.partner(completion)];
   if (!hasResult && !ext.has(completion)) return undefined;
@@ -135,5 +150,5 @@ function errorElsewhere(history: History, completion: number): OpError | undefin
   );
   return [...fields.map(([, value]) => value), hasResult ? history.value(completion) : null]
     .map((value = null) => ({ code: typeof value === 'string' ? value : JSON.stringify(value) }))
-    .find((error) => mayBeNothing(meaningOf(error)));
+    .find((error) => isWanted(meaningOf(error)));
 }

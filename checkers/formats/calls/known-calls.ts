@@ -8,7 +8,7 @@ import type { Json } from '../../json.ts';
 import { isInteger } from '../../objects/counter/amount.ts';
 import { Reading } from '../../readings/reading.ts';
 import { absenceMarkers } from './absence-markers.ts';
-import { absentUpdates, answeringErrors } from './answering-errors.ts';
+import { absentUpdates, answeringErrors, refusalStatuses } from './answering-errors.ts';
 import { booleanLockResults, containsResults } from './boolean-results.ts';
 import { counterAmounts } from './counter-amounts.ts';
 import { deleteResults, emptyDeleteArguments, isExistenceFlag } from './delete-calls.ts';
@@ -55,6 +55,7 @@ const register = [
   absenceMarkers('read'),
   absentUpdates(['cas', 'delete'], { f: 'read' }),
   answeringErrors({ f: 'read', clear: 'absent' }),
+  refusalStatuses,
   updateResults({ write, cas: conditional, delete: { isModeled: isExistenceFlag } }),
   deleteResults,
   zeroAfterDelete,

@@ -179,11 +179,12 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
   });
 }
 
-/** The text in the error column, or else the status of a call that did not succeed. */
+/** The text in the error column, or else the status of a call that did not succeed. An unknown text does not hide a refusal. */
 function errorOf(text: string, status: string): string {
-  if (text !== '' && !saysNoError(text)) return text;
-  // Only under this code does a model check that a cas was rightly refused.
-  return status.endsWith('mismatch') ? 'cas-mismatch' : status;
+  const code = status.endsWith('mismatch') ? 'cas-mismatch' : status;
+  if (text === '' || saysNoError(text)) return code;
+  const hidesRefusal = meaningOf({ code }) === 'rejected' && meaningOf({ code: text }) === undefined;
+  return hidesRefusal ? `${code}: ${text}` : text;
 }
 
 /** For a call without an outcome. Only a read's error for an absent key is known to be definite. */

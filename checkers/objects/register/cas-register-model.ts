@@ -8,24 +8,24 @@ import { type RegisterState, registerModel } from './register-model.ts';
 /**
  * Calls are `read`, `write`, `delete` and `cas`: `cas [from, to]` writes `to` if the value is `from`, and otherwise fails. Without
  * `initial` the key is absent at first. A failed cas that reports the value it found is an observation of that value. One that
- * returned false, which is recorded as the error `cas-mismatch`, proves that the value was not `from` at some moment of the call.
- * Any other failure means only that nothing happened.
+ * was refused, with false (the error `cas-mismatch`) or an error such as 412, proves that the value was not `from` at some moment
+ * of the call. Any other failure means only that nothing happened.
  */
 export function casRegister(initial?: Json): Model<RegisterState> {
   return registerWithCas('cas-register', casRegister, initial, {
-    readsFailure: ({ f }, error) => f === 'cas' && error?.code === 'cas-mismatch',
+    readsFailure: ({ f }, error) => f === 'cas' && meaningOf(error) === 'rejected',
     checksFailuresLast: true,
   });
 }
 
-/** Like {@link casRegister}, but a cas may return false although the value matches, as one that is built on versions does. */
+/** Like {@link casRegister}, but a cas may be refused although the value matches, as one that is built on versions does. */
 export function weakCasRegister(initial?: Json): Model<RegisterState> {
   return registerWithCas('weak-cas-register', weakCasRegister, initial);
 }
 
 /**
- * Like {@link casRegister}, but a cas that failed without an error, or with one such as 412, also proves that the value was not
- * `from`. Porcupine reads Jepsen's etcd logs in this way.
+ * Like {@link casRegister}, but a cas that failed without an error also proves that the value was not `from`. Porcupine
+ * reads Jepsen's etcd logs in this way.
  */
 export function strictCasRegister(initial?: Json): Model<RegisterState> {
   return registerWithCas('strict-cas-register', strictCasRegister, initial, {
