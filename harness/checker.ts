@@ -51,8 +51,11 @@ export { stack, stackType } from '../checkers/objects/stack/stack-model.ts';
 export { kvAppend } from '../checkers/objects/strings/kv-append-model.ts';
 export { assertLinearizable } from './campaigns/gate/assert-linearizable.ts';
 
-/** Reads a history in any format that `faultline check` accepts. Throws a HistoryFileError that names the file and the line. */
+/**
+ * Reads a history in any format that `faultline check` accepts. `check` then interprets its calls as that command does. Throws a
+ * HistoryFileError that names the file and the line.
+ */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
-  const formats = await import('../checkers/formats/read-history-file.ts');
-  return formats.readHistoryFile(path, options);
+  const readers = await import('../checkers/recorded/library-readers.ts');
+  return readers.readHistoryFile(path, options);
 }

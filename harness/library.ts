@@ -23,8 +23,6 @@ import {
 } from './plan/user-objects/adopt.ts';
 import { hasReport } from './run-directory/result-location.ts';
 
-export { parseHistory } from '../checkers/formats/read-history-file.ts';
-export { kvChecker } from '../checkers/objects/kv/kv-checker.ts';
 export { readKvHistory } from '../checkers/objects/kv/reading/read-kv-history.ts';
 export type {
   Dialect as KvDialect,
@@ -35,6 +33,8 @@ export type {
 export { KvStore } from '../checkers/objects/kv/specification/kv-store.ts';
 export { verifyKvWitness } from '../checkers/objects/kv/specification/verify-witness.ts';
 export { OnlineChecker, type OnlineOptions, type OnlineVerdict } from '../checkers/online/online-checker.ts';
+export { kvChecker } from '../checkers/recorded/library-kv-checker.ts';
+export { parseHistory } from '../checkers/recorded/library-readers.ts';
 export type { CheckerSpec } from '../checkers/registry.ts';
 export type { Store, StoreEndpoint, StoreNode, StoreStatus } from './api/adapter.ts';
 export type { ActionContext, Adapter, Adapter as PinnedAdapter } from './api/adapter-actions.ts';

@@ -7,12 +7,15 @@ import type { History } from '../history/history.ts';
 import { operationKinds } from '../history/operation-kinds.ts';
 import { bare } from '../json-errors.ts';
 import type { CheckOptions } from '../linearizability/check.ts';
+import type { Model } from '../model.ts';
+import { origins } from '../recorded/history-origin.ts';
 import { type CustomModel, completeModel } from './complete-model.ts';
 import { ModelError } from './model-error.ts';
 
 /**
  * Checks that the history is linearizable. Invalid is a proof, given a correct recording. The verdict is unknown if the budget
- * ran out, no operation succeeded, or the model does not support a call. Rejects with a ModelError if the model is broken.
+ * ran out, no operation succeeded, or the model does not support a call. A history from `readHistoryFile` is checked as
+ * `faultline check` checks its file. Rejects with a ModelError if the model is broken.
  */
 export async function check<State>(
   history: History,
@@ -20,10 +23,25 @@ export async function check<State>(
   budget: Budget,
   options: CheckOptions = {},
 ): Promise<CheckResult> {
+  const complete = completeModel(model);
+  const ofFile = await checkIfRead(history, complete, budget, options);
+  if (ofFile !== undefined) return ofFile;
   // Loaded lazily, because a file with a model imports this module and checks nothing.
   const { check: checkComplete } = await import('../linearizability/check.ts');
-  const result = await checkComplete(history, completeModel(model), budget, options);
-  return withMissingData('linearizable', result, history);
+  return withMissingData('linearizable', await checkComplete(history, complete, budget, options), history);
+}
+
+/** Undefined unless the library has read the history from a file or a text. */
+async function checkIfRead(
+  history: History,
+  model: Model<unknown>,
+  budget: Budget,
+  options: CheckOptions,
+): Promise<CheckResult | undefined> {
+  const origin = origins.get(history);
+  if (origin === undefined) return undefined;
+  const { checkWithModel } = await import('../recorded/check-origin.ts');
+  return checkWithModel(origin, model, budget, options);
 }
 
 /** {@link check} as a checker. Throws ModelError. */
@@ -37,8 +55,11 @@ export function linearizable<State>(options: { readonly model: CustomModel<State
     hasCustomModel,
     async check(history, budget, recording) {
       const { linearizable: linearizableComplete } = await import('../linearizability/linearizable.ts');
-      const checker = linearizableComplete({ known: recording?.known, ...options, model });
-      const result = withMissingData(checker.name, await checker.check(history, budget), history);
+      const search = { known: recording?.known, ...options, model };
+      const checker = linearizableComplete(search);
+      const result =
+        (await checkIfRead(history, model, budget, search)) ??
+        withMissingData(checker.name, await checker.check(history, budget), history);
       if (hasCustomModel && result.validity === 'valid') return unlessUnanswered(result, history);
       // No later operation can make a history linearizable.
       return recording?.isPartial && result.validity === 'invalid' ? { ...result, conclusive: true } : result;

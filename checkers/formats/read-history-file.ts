@@ -27,7 +27,7 @@ import { withoutVersions } from './rules/remove-versions.ts';
 import { addFlatRecords, beginsWithFlatRecord } from './scan/json-records.ts';
 import { readSessions } from './sessions/read-sessions.ts';
 import { readTable } from './table/read-table.ts';
-import { assumedReading, withRereading } from './text-readings.ts';
+import { assumedText, withRereading } from './text-readings.ts';
 
 export { HistoryFileError } from '../history/history-file-error.ts';
 export type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
@@ -47,7 +47,7 @@ const HEAP_PER_BYTE = 4;
  * and for a history that cannot be checked.
  */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
-  return checkable(assumedReading(await readFileForConversion(path, options), path, options), path, options);
+  return checkable(assumedText(await readFileForConversion(path, options), path, options), path, options);
 }
 
 /**
@@ -89,11 +89,7 @@ export async function readHistory(
   name: string,
   options: ReadOptions = {},
 ): Promise<LoadedHistory> {
-  return checkable(
-    assumedReading(await readForConversion(chunks, name, options), name, options),
-    name,
-    options,
-  );
+  return checkable(assumedText(await readForConversion(chunks, name, options), name, options), name, options);
 }
 
 /**
@@ -147,9 +143,14 @@ function markTruncated(loaded: LoadedHistory): LoadedHistory {
 
 /** Parses a history from text. `name` is the file name for messages. Throws a HistoryFileError. */
 export function parseHistory(text: string, name: string, options: ReadOptions = {}): LoadedHistory {
+  return checkable(assumedText(parseForConversion(text, name, options), name, options), name, options);
+}
+
+/** Like {@link readForConversion}, for text. */
+export function parseForConversion(text: string, name: string, options: ReadOptions): LoadedHistory {
   const source = new Source(name, options);
   source.push(Buffer.from(text));
-  return checkable(assumedReading(source.end(), name, options), name, options);
+  return source.end();
 }
 
 /** The history as checkers expect it. Throws a HistoryFileError if it cannot be checked. */

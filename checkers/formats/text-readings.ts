@@ -3,7 +3,8 @@
 import { HistoryFileError } from '../history/history-file-error.ts';
 import type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
 import { quoted } from '../json-errors.ts';
-import { type Answers, assumeWords, questionOf } from '../readings/questions.ts';
+import { parseAnswers } from '../readings/parse-answers.ts';
+import { type Answers, type QuestionId, questionOf } from '../readings/questions.ts';
 import { Reading } from '../readings/reading.ts';
 
 /** Adds `reread` if the first pass, which gave `loaded`, left questions open. */
@@ -21,13 +22,8 @@ export function withRereading(
   return { ...loaded, reread };
 }
 
-/** The reading that `assume` selects. Throws a HistoryFileError that asks the first question left open. `name` is the file name for messages. */
-export function assumedReading(
-  loaded: LoadedHistory,
-  name: string,
-  { assume = [] }: ReadOptions,
-): LoadedHistory {
-  const settled = answersOf(assume, name);
+/** The reading that the answers select. Throws a HistoryFileError that asks the first question left open. `name` is the file name for messages. */
+export function assumedReading(loaded: LoadedHistory, name: string, settled: Answers): LoadedHistory {
   const reading = new Reading([], settled);
   const read = loaded.reread?.(reading) ?? loaded;
   const id = reading.open.values().find((each) => isReadable(loaded, new Reading([each], settled)));
@@ -37,19 +33,29 @@ export function assumedReading(
   throw new HistoryFileError(name, undefined, message);
 }
 
-function answersOf(words: readonly string[], name: string): Answers {
-  const known = new Map(
-    assumeWords()
-      .entries()
-      .filter(([, [id]]) => questionOf(id).isAboutText),
+/** Throws a HistoryFileError for a word that answers no question, or none that `isAsked`. */
+export function readAnswers(
+  words: readonly string[],
+  name: string,
+  isAsked?: (id: QuestionId) => boolean,
+): Answers {
+  const error = (message: string): Error => new HistoryFileError(name, undefined, message);
+  const unknown = (word: string, allowed: readonly string[]): Error =>
+    error(`cannot assume ${quoted(word)}; allowed: ${allowed.join(', ')}`);
+  return parseAnswers(words, { unknown, contradictory: error }, isAsked);
+}
+
+/** Like {@link assumedReading}, where only the questions about the text can be answered. Throws a HistoryFileError. */
+export function assumedText(
+  loaded: LoadedHistory,
+  name: string,
+  { assume = [] }: ReadOptions,
+): LoadedHistory {
+  return assumedReading(
+    loaded,
+    name,
+    readAnswers(assume, name, (id) => questionOf(id).isAboutText === true),
   );
-  const answers = words.map((word) => {
-    const answer = known.get(word);
-    if (answer !== undefined) return answer;
-    const message = `cannot assume ${quoted(word)}; allowed: ${[...known.keys()].join(', ')}`;
-    throw new HistoryFileError(name, undefined, message);
-  });
-  return Object.fromEntries(answers);
 }
 
 function isReadable({ reread }: LoadedHistory, alternative: Reading): boolean {

@@ -26,6 +26,8 @@ export interface LoadedHistory {
   readonly areClientsUnknown?: boolean;
   /** @internal The file calls no operation ok, so those that have an end and no error count as that. */
   readonly areSuccessesAssumed?: true;
+  /** @internal Some columns have no role, and only `keepsFields` would keep them as they are. */
+  readonly hasOtherColumns?: true;
   /** @internal The file numbers its functions, and this says which names they got, as in `Op 0 is get, 1 is put`. */
   readonly guessedFunctions?: string;
   /** The line on which an event begins, by its index. */
@@ -52,7 +54,7 @@ export interface ReadOptions {
   readonly nullIsValue?: boolean | undefined;
   /** For custom models: keeps unknown columns as fields, and accepts Porcupine's `Input` and `Output`. */
   readonly keepsFields?: boolean | undefined;
-  /** For a text with two readings: the answers, as for `--assume`, such as `line-order`. */
+  /** The answers to the questions that the file leaves open, as for `--assume`, such as `line-order`. */
   readonly assume?: readonly string[] | undefined;
   /** Detected by default. */
   readonly format?: FormatName | undefined;

@@ -2,7 +2,6 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { hasFailedFinalReads } from '../../checkers/consistency/converged-objects.ts';
-import { withCustomFields, withKnownFields } from '../../checkers/formats/fields/known-fields.ts';
 import {
   type LoadedHistory,
   readFileForConversion,
@@ -10,6 +9,8 @@ import {
 } from '../../checkers/formats/read-history-file.ts';
 import { readTransactionLines } from '../../checkers/formats/read-transaction-lines.ts';
 import { nameTransactions } from '../../checkers/formats/records/name-transactions.ts';
+import { hasBroadcasts } from '../../checkers/recorded/decide-recorded.ts';
+import { withFields } from '../../checkers/recorded/recorded-calls.ts';
 import type { ConsistencyChecker, ObjectChecker, ObjectCheckerName } from '../../checkers/registry.ts';
 import { UsageError } from '../core/errors.ts';
 import { unknownName } from '../core/unknown-name.ts';
@@ -26,7 +27,6 @@ import { requestedModel } from './requested-model.ts';
 import {
   checkersOf,
   defaultModel,
-  hasBroadcasts,
   hasTransactions,
   isKeyValueHistory,
   onlyWorkload,
@@ -46,8 +46,10 @@ export async function checkHistoryFile(
   const streamed = isInferred ? await checkLargeTransactionFile(path, requested, listener) : undefined;
   if (streamed !== undefined) return streamed;
   const check = isInferred ? inferModelAndCheck : checkRecorded;
+  const fieldOptions = { file: inputName(path), hasCustomModel: isModelFile(model ?? '') };
   return checkEachText(path, await readText(path, requested), requested, listener, (loaded, noting) =>
-    check(path, withFields(loaded, path, requested), requested, noting),
+    // A custom checker sees all fields.
+    check(path, checker === undefined ? withFields(loaded, fieldOptions) : loaded, requested, noting),
   );
 }
 
@@ -57,16 +59,6 @@ async function readText(path: string, options: CheckFileOptions): Promise<Loaded
   return path === standardStream
     ? readForConversion(process.stdin, inputName(path), read)
     : readFileForConversion(path, read);
-}
-
-function withFields(
-  loaded: LoadedHistory,
-  path: string,
-  { model = '', checker }: CheckFileOptions,
-): LoadedHistory {
-  // A custom checker sees all fields.
-  if (checker !== undefined) return loaded;
-  return isModelFile(model) ? withCustomFields(loaded) : withKnownFields(loaded, inputName(path));
 }
 
 /** Undefined for any other file, and if an option needs the whole history. */

@@ -3,26 +3,24 @@
 import { type Budget, type Checker, type CheckResult, checkSafely } from '../../checkers/checker.ts';
 import { objectKind } from '../../checkers/consistency/object-kind.ts';
 import type { RecordingSettings } from '../../checkers/consistency/objects.ts';
-import { hasAttemptedWrite, showsData } from '../../checkers/evidence/count-writes.ts';
-import { noAcknowledgedWrite } from '../../checkers/evidence/evidence.ts';
-import { objectCalls } from '../../checkers/evidence/object-calls.ts';
-import { phases } from '../../checkers/faults/fault-spans.ts';
-import { withAssumedOutcomes } from '../../checkers/formats/calls/assumed-outcomes.ts';
-import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
-import { withoutRepeatedElements } from '../../checkers/formats/calls/repeated-elements.ts';
-import { checkable, type LoadedHistory, type ReadOptions } from '../../checkers/formats/read-history-file.ts';
-import { nameTransactions } from '../../checkers/formats/records/name-transactions.ts';
 import { guarantees } from '../../checkers/guarantees.ts';
 import type { History } from '../../checkers/history/history.ts';
+import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { hasOperation } from '../../checkers/history/operation-kinds.ts';
 import type { CheckOptions } from '../../checkers/linearizability/check.ts';
 import { withoutNilReads } from '../../checkers/linearizability/explain/nil-reads.ts';
-import { linearizable } from '../../checkers/linearizability/linearizable.ts';
 import { objectChecker } from '../../checkers/objects/object-checker.ts';
-import { type ModelEntry, modelNamed } from '../../checkers/objects/registry.ts';
-import { decideReadings } from '../../checkers/readings/decide-readings.ts';
-import { askAboutStart, assumedStart } from '../../checkers/readings/initial-values.ts';
+import type { ModelEntry } from '../../checkers/objects/registry.ts';
 import { Reading } from '../../checkers/readings/reading.ts';
+import { decideRecorded } from '../../checkers/recorded/decide-recorded.ts';
+import { modelChecker } from '../../checkers/recorded/model-checker.ts';
+import {
+  type KnownCalls,
+  knownCalls,
+  objectOf,
+  type RecordedOptions,
+  withSettledCalls,
+} from '../../checkers/recorded/recorded-calls.ts';
 import {
   type BuiltInChecker,
   builtInChecker,
@@ -39,7 +37,7 @@ import { judgingFinalReads } from './judge-final-reads.ts';
 import { type NotedResult, noteUnseenWrites } from './note-unseen-writes.ts';
 import { bankFrom, hasVersions, modelOf, requestedModel, startOf } from './requested-model.ts';
 import { suggestIndefinite } from './suggest-indefinite.ts';
-import { hasBroadcasts, rejectUnknownCalls } from './suggest-models.ts';
+import { rejectUnknownCalls } from './suggest-models.ts';
 import { suggestingDuplicates, suggestingWeakerCheck } from './suggest-weaker-check.ts';
 import { refuseAllow, refuseOrders, refuseReadOptions } from './unused-options.ts';
 
@@ -51,17 +49,19 @@ export async function checkRecorded(
   listener: CheckListener,
   mayBeQueue = false,
 ): Promise<TestRun> {
-  const { spec, initial } = requested;
+  const { spec, initial, nilReads, allow, assume, read } = requested;
   const model = requested.model === undefined ? undefined : await requestedModel(requested.model);
-  const read: ReadOptions = {
-    ...(model !== undefined && hasVersions(model) ? { versioned: 'detect' } : {}),
-    ...requested.read,
-    nullIsValue:
-      (typeof initial === 'object' && initial.value === null) || isModelFile(requested.model ?? ''),
+  const given: RecordedOptions = {
+    file: inputName(path),
+    read,
+    initial,
+    nilReads,
+    allow,
+    assume,
+    hasCustomModel: isModelFile(requested.model ?? ''),
+    hasVersions: model !== undefined && hasVersions(model),
   };
-  const clean = checkable(recorded, inputName(path), read);
-  const asRecorded = nameTransactions(clean.history);
-  const named = withAssumedOutcomes({ ...clean, history: asRecorded }, requested.assume);
+  const named = withSettledCalls(recorded, given);
   const checkedBy = model === undefined ? spec : ({ checker: 'linearizable', model: model.name } as const);
   const used = checkedBy ?? { checker: 'custom', file: requested.checker ?? '' };
   refuseAllow(requested, checkedBy === undefined ? 'custom' : objectOf(checkedBy));
@@ -75,28 +75,17 @@ export async function checkRecorded(
     return checkLoadedHistory(path, named, checker, checker.name, requested, listener);
   }
   let budget: Budget | undefined;
-  const decided = await decideReadings<Prepared & { readonly result: CheckResult }>(
-    async (reading) => {
-      const entry = mayBeQueue && reading.assumes('queue') ? modelOf('queue') : model;
-      const orders = reading.assumed.length === 0 ? listener.orders : undefined;
-      const start = defined({ initial: assumedStart(reading) });
-      const prepared = await prepare(
-        inputName(path),
-        named,
-        { model: entry, reading, orders },
-        { ...requested, ...start },
-      );
-      // The budget starts once the file is read, and covers all readings.
-      budget ??= budgetOf(requested, listener);
-      const result = await checkSafely(prepared.checker, prepared.loaded.history.withTimes(), budget, {
-        isPartial: named.truncated !== undefined,
-      });
-      const isInDoubt = result.validity === 'invalid' && isStartOpen(named, requested);
-      return { ...prepared, result: isInDoubt ? doubtingStart(result, prepared, reading) : result };
-    },
-    requested.assume,
-    named.history.length,
-  );
+  const decided = await decideRecorded(named, given, async (reading, assumed) => {
+    const entry = mayBeQueue && reading.assumes('queue') ? modelOf('queue') : model;
+    const orders = reading.assumed.length === 0 ? listener.orders : undefined;
+    const prepared = await prepare(named, { model: entry, reading, orders }, assumed, requested);
+    // The budget starts once the file is read, and covers all readings.
+    budget ??= budgetOf(requested, listener);
+    const result = await checkSafely(prepared.checker, prepared.loaded.history.withTimes(), budget, {
+      isPartial: named.truncated !== undefined,
+    });
+    return { ...prepared, result };
+  });
   const { loaded } = decided;
   const { result, excused } = await withUnseenWrites(
     objectOf(decided.spec) === 'set' ? suggestingDuplicates(decided.result) : decided.result,
@@ -109,7 +98,7 @@ export async function checkRecorded(
     budget as Budget,
     async (history, limit) => {
       const choice = { model, reading: new Reading([], requested.assume), orders: undefined };
-      const { checker, loaded } = await prepare(inputName(path), { ...named, history }, choice, {
+      const { checker, loaded } = await prepare({ ...named, history }, choice, given, {
         ...requested,
         threads: 0,
       });
@@ -139,9 +128,7 @@ interface Choice {
 }
 
 /** A history under one reading, with its checker. */
-interface Prepared {
-  readonly loaded: LoadedHistory;
-  readonly spec: BuiltInChecker;
+interface Prepared extends KnownCalls {
   readonly checker: Checker;
   /** The name of the model or checker. */
   readonly name: string;
@@ -149,40 +136,31 @@ interface Prepared {
 }
 
 async function prepare(
-  file: string,
-  recorded: LoadedHistory,
+  named: LoadedHistory,
   { model, reading, orders }: Choice,
+  assumed: RecordedOptions,
   requested: CheckFileOptions,
 ): Promise<Prepared> {
-  const { algorithm, threads, nilReads, initial, allow } = requested;
+  const { algorithm, threads, nilReads } = requested;
+  const { initial: _, ...withoutInitial } = requested;
   const given = requested.spec as ObjectChecker | ConsistencyChecker;
   const spec: BuiltInChecker = model === undefined ? given : { checker: 'linearizable', model: model.name };
-  const object = objectOf(spec);
-  // An initial value may stand for an absent key, and a broker may say "empty" while messages are in flight.
-  const doubtsErrors = typeof initial === 'object' || spec.checker === 'queue';
-  const known = withKnownCalls(recorded, file, object, { nilReads, reading, doubtsErrors });
-  const loaded = allow === undefined ? known : withoutRepeatedElements(known);
-  const startsAbsent = loaded.isNullAbsent === true && typeof initial === 'object' && initial.value === null;
-  const { initial: _, ...withoutInitial } = requested;
-  const options: CheckFileOptions = startsAbsent ? withoutInitial : requested;
+  const calls = knownCalls(named, spec, reading, assumed);
+  const options: CheckFileOptions = { ...withoutInitial, ...defined({ initial: calls.initial }) };
   const search = { algorithm, threads, nilReads, orders };
   const exact =
     model === undefined
-      ? await checkerOf(given, { ...options, areClientsUnknown: loaded.areClientsUnknown }, search)
-      : linearizable({
-          ...search,
-          model: startOf(model, options.initial),
-          initial: options.initial,
-          assumptions: true,
-        });
+      ? await checkerOf(given, { ...options, areClientsUnknown: calls.loaded.areClientsUnknown }, search)
+      : modelChecker(calls, startOf(model, calls.initial), search);
   // The weaker checks start from empty objects, and refuse the flags of the workload's checker and of the search.
   const hasOwnFlags =
-    initial !== undefined || orders !== undefined || ('allow' in spec && spec.allow?.join() !== 'duplicated');
+    assumed.initial !== undefined ||
+    orders !== undefined ||
+    ('allow' in spec && spec.allow?.join() !== 'duplicated');
   const checker =
-    spec.checker === 'consistency' || hasOwnFlags ? exact : suggestingWeakerCheck(exact, object);
+    spec.checker === 'consistency' || hasOwnFlags ? exact : suggestingWeakerCheck(exact, objectOf(spec));
   return {
-    loaded,
-    spec,
+    ...calls,
     checker: judgingFinalReads(checker, spec, options),
     name: model?.name ?? checker.name,
     options,
@@ -209,37 +187,8 @@ async function withUnseenWrites(
   return noteUnseenWrites(result, objects.table, { remedy, hasElements: kind !== 'register' });
 }
 
-/** Whether nothing says what the store held at the start. Faultline's own runs and Maelstrom's broadcasts start empty. */
-function isStartOpen(loaded: LoadedHistory, { initial, model = '' }: CheckFileOptions): boolean {
-  return (
-    initial === undefined &&
-    !isModelFile(model) &&
-    phases(loaded.history).length === 0 &&
-    !hasBroadcasts(loaded)
-  );
-}
-
-/** A violation that another start could explain raises that question, unless the history holds no data at all. */
-function doubtingStart(
-  result: CheckResult,
-  { loaded: { history }, spec }: Prepared,
-  reading: Reading,
-): CheckResult {
-  const calls = objectCalls[objectOf(spec)];
-  if (calls !== undefined && !hasAttemptedWrite(history, calls) && !showsData(history, calls))
-    return { validity: 'unknown', summary: `nothing to check: ${noAcknowledgedWrite}` };
-  if (spec.checker === 'linearizable' || (spec.checker === 'consistency' && spec.level !== 'eventual'))
-    askAboutStart(reading, history, result, modelNamed(spec.model)?.makeFromUnknown !== undefined);
-  return result;
-}
-
 function hasReads(history: History): boolean {
   return hasOperation(history, ({ f }) => f === 'read' || f === 'get');
-}
-
-/** The name of the model, or of the object that the checker is for. */
-function objectOf(spec: BuiltInChecker): string {
-  return spec.checker === 'linearizable' || spec.checker === 'consistency' ? spec.model : spec.checker;
 }
 
 /** Throws UsageError for an initial value that the checker cannot start from. */

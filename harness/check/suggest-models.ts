@@ -1,6 +1,5 @@
 // Suggests models that can check a history, for errors about a model or workload that cannot.
 
-import { objectKind } from '../../checkers/consistency/object-kind.ts';
 import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
 import { mapAdvice } from '../../checkers/formats/records/map-records.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -13,9 +12,9 @@ import { kvFunctions } from '../../checkers/objects/kv/kv-calls.ts';
 import { isEnvelope, replyOf } from '../../checkers/objects/kv/reading/read-reply.ts';
 import { hasCondition } from '../../checkers/objects/kv/reading/read-request.ts';
 import { hasMicroOps } from '../../checkers/objects/log/log-calls.ts';
-import { type RefusedOperation, refusedOperation } from '../../checkers/objects/refused-operation.ts';
 import { modelNamed, models } from '../../checkers/objects/registry.ts';
 import { Reading } from '../../checkers/readings/reading.ts';
+import { findRefused } from '../../checkers/recorded/recorded-calls.ts';
 import {
   type BuiltInChecker,
   type ObjectCheckerName,
@@ -36,12 +35,6 @@ export function rejectUnknownCalls(path: string, loaded: LoadedHistory, spec: Bu
     lineOf?.(isAnswer ? history.partner(id) : id),
     `operation ${operationNumber(history, id)} is ${f}, but ${why}; ${checkersOf(loaded)}`,
   );
-}
-
-function findRefused(history: History, spec: BuiltInChecker): RefusedOperation | undefined {
-  const refuses = refusalsOf(spec);
-  const takesAnyValue = 'model' in spec && objectKind(spec.model ?? '') === 'register';
-  return refuses && refusedOperation(history, refuses, { takesAnyValue });
 }
 
 /**
@@ -146,8 +139,4 @@ function functionsOf(history: History): string {
 export function hasTransactions(history: History): boolean {
   const kind = operationKinds(history).find(({ f }) => f === 'txn');
   return kind !== undefined && !hasMicroOps(history.value(kind.first));
-}
-
-export function hasBroadcasts({ history }: LoadedHistory): boolean {
-  return hasOperation(history, ({ f }) => f === 'broadcast');
 }

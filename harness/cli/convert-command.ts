@@ -5,7 +5,7 @@ import { realpath, stat } from 'node:fs/promises';
 import { readFileForConversion, readForConversion } from '../../checkers/formats/read-history-file.ts';
 import { type WrittenFormat, writtenFormats } from '../../checkers/formats/registry.ts';
 import { withoutVersions } from '../../checkers/formats/rules/remove-versions.ts';
-import { assumedReading } from '../../checkers/formats/text-readings.ts';
+import { assumedText } from '../../checkers/formats/text-readings.ts';
 import { writeHistory } from '../../checkers/formats/write-history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { ignoredText } from '../../checkers/ignored.ts';
@@ -37,7 +37,7 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
       ? await readForConversion(process.stdin, 'stdin', options)
       : await readFileForConversion(from, options);
   // The new file has only one of the readings.
-  const asFound = assumedReading(text, inputName(from), {
+  const asFound = assumedText(text, inputName(from), {
     assume: args.assume === undefined ? [] : separated(args.assume),
   });
   const loaded = to === 'jsonl' ? withVersionsResolved(asFound, args) : asFound;

@@ -65,7 +65,7 @@ export class CallRecords implements RecordForm {
         `found the fields ${bare(names.join(', '))}, but no function such as read or write; record it as f, ${mapAdvice}`,
         layout.header,
       );
-    if (!history.keepsFields) checkExtras(layout, rows, history.ignored);
+    if (!history.keepsFields) checkExtras(layout, rows, history);
     const readCell: CellReader = (text, name, row) => records[row]?.get(name) ?? text;
     const known = callsOf(layout, rows, readCell);
     const calls =

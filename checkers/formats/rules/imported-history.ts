@@ -52,6 +52,8 @@ export class ImportedHistory {
   guessedFunctions: string | undefined;
   /** See `LoadedHistory.areSuccessesAssumed`. */
   areSuccessesAssumed = false;
+  /** See `LoadedHistory.hasOtherColumns`. */
+  hasOtherColumns = false;
   /** Set by a reader whose times only number the events. */
   hasOnlyLineOrder = false;
   /** See `ReadOptions.keepsFields`. */
@@ -252,6 +254,7 @@ export class ImportedHistory {
       ...(this.lines === undefined ? {} : { hasWholeOperations: true }),
       ...(this.areClientsUnknown || this.renumbering.names.has('') ? { areClientsUnknown: true } : {}),
       ...(this.areSuccessesAssumed ? { areSuccessesAssumed: true } : {}),
+      ...(this.hasOtherColumns ? { hasOtherColumns: true } : {}),
       ...(this.guessedFunctions === undefined ? {} : { guessedFunctions: this.guessedFunctions }),
       lineOf: (event) => this.#placeOf(event).line,
       ...(this.#truncated === undefined ? {} : { truncated: this.#truncated }),

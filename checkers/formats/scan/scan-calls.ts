@@ -140,7 +140,7 @@ class CallScanner {
     const { count, line } = this.#indeterminate;
     if (count > 0) history.notes.push(indeterminateCallsNote(count, line));
     history.areSuccessesAssumed = !this.#hasStatedSuccess;
-    countDropped(rows.layout, (at) => rows.filledCells[at]!, history.ignored);
+    countDropped(rows.layout, (at) => rows.filledCells[at]!, history);
     return calls;
   }
 

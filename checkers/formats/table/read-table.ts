@@ -45,7 +45,7 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   const layout = layoutOf(text);
   if (layout === undefined) throw missingHeaderError(text);
   const rows = withMeantSpaces(dataRows(text, layout, history), layout, reading);
-  if (!history.keepsFields) checkExtras(layout, rows, history.ignored);
+  if (!history.keepsFields) checkExtras(layout, rows, history);
   const { start, end, time } = layout.columns;
   const columns = [start, end, time].filter((column) => column !== undefined);
   const hasCommas = commasInTimes(layout, rows, columns);

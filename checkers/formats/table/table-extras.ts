@@ -2,9 +2,9 @@
 
 import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
-import type { IgnoredCounts } from '../../ignored.ts';
 import { bare } from '../../json-errors.ts';
 import { isVersionName, readCalls, roleOf } from '../fields/field-roles.ts';
+import type { ImportedHistory } from '../rules/imported-history.ts';
 import { isZeroValue } from './query-results.ts';
 import { isOutcomeColumn, isResultColumn, resultNameOf } from './table-columns.ts';
 import type { TableLayout } from './table-layout.ts';
@@ -30,15 +30,16 @@ export function isExtraField(name: string): boolean {
 export function countDropped(
   { columns: { others } }: TableLayout,
   filledCells: (at: number) => number,
-  ignored: IgnoredCounts,
+  history: ImportedHistory,
 ): void {
+  history.hasOtherColumns = others.length > 0;
   const result = resultNameOf(others.map(({ name }) => name));
   for (const { at, name } of others)
-    if (!isExtraField(name) && name !== result) ignored.add('field', name, filledCells(at));
+    if (!isExtraField(name) && name !== result) history.ignored.add('field', name, filledCells(at));
 }
 
 /** Like {@link countDropped}, but first rejects a column that may have a role under an unknown name. Throws a FormatError. */
-export function checkExtras(layout: TableLayout, rows: readonly Row[], ignored: IgnoredCounts): void {
+export function checkExtras(layout: TableLayout, rows: readonly Row[], history: ImportedHistory): void {
   const { columns, header } = layout;
   const filledCells = (at: number): number =>
     rows.reduce((sum, { cells }) => sum + Number((cells[at] ?? '') !== ''), 0);
@@ -80,7 +81,7 @@ export function checkExtras(layout: TableLayout, rows: readonly Row[], ignored: 
       line: header.line,
     });
   }
-  countDropped(layout, filledCells, ignored);
+  countDropped(layout, filledCells, history);
 }
 
 /** Whether only reads fill this column, with some written value, while their own value is empty. */

@@ -1,16 +1,11 @@
 // Checks a path from the command line with the given flags.
 
-import { wordOfText } from '../../../checkers/history/error-words.ts';
 import { type Json, maxNesting } from '../../../checkers/json.ts';
 import { bare, findJsonError, quoted } from '../../../checkers/json-errors.ts';
 import { MAX_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
 import { everyAlgorithm } from '../../../checkers/objects/registry.ts';
-import {
-  type Answers,
-  answerWord,
-  assumeWords,
-  type QuestionId,
-} from '../../../checkers/readings/questions.ts';
+import { parseAnswers } from '../../../checkers/readings/parse-answers.ts';
+import { type Answers, assumeWords } from '../../../checkers/readings/questions.ts';
 import type { HistoryChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import type { CheckFileOptions, OnOrder } from '../../check/check-file-options.ts';
@@ -125,18 +120,10 @@ function isGeneral(spec: HistoryChecker): spec is LinearizableChecker | Transact
 }
 
 function answersOf(text: string): Answers {
-  const answers = new Map<QuestionId, boolean>();
-  for (const word of splitAnswers(text).map((each) => withErrorWord(each.trim()))) {
-    const known = assumeWords(/:(.+)/.exec(word)?.[1]);
-    const [id, answer] = known.get(word) ?? [];
-    if (id === undefined || answer === undefined) throw unknownName('--assume', word, [...known.keys()]);
-    if (answers.get(id) === !answer)
-      throw new UsageError(
-        `--assume: ${answerWord(id, false)} and ${answerWord(id, true)} contradict each other; choose one`,
-      );
-    answers.set(id, answer);
-  }
-  return Object.fromEntries(answers);
+  return parseAnswers(splitAnswers(text), {
+    unknown: (word, allowed) => unknownName('--assume', word, allowed),
+    contradictory: (message) => new UsageError(`--assume: ${message}`),
+  });
 }
 
 /** A comma belongs to the text of an error, unless an answer follows it, or it stands between two words of the flag's own form. */
@@ -150,13 +137,6 @@ function splitAnswers(text: string): readonly string[] {
     else answers.push(part);
   }
   return answers;
-}
-
-/** An error may also be given as the file has it. */
-function withErrorWord(answer: string): string {
-  return answer.replace(/(?<=:).+/, (error) =>
-    /^[\p{Ll}\p{Lo}\p{N}-]+$/u.test(error) ? error : wordOfText(error),
-  );
 }
 
 function threadsOf(text: string): number {
