@@ -34,6 +34,16 @@ export interface LoadedHistory {
   readonly lineOf?: (event: number) => number;
   /** @internal The calls show that null stands for an absent key. */
   readonly isNullAbsent?: true;
+  /** @internal The completions of deletes by their results, true or 1 and false or 0, if these may say whether the key existed. */
+  readonly deleteResults?:
+    | {
+        readonly positive: readonly number[];
+        readonly negative: readonly number[];
+        readonly isCount: boolean;
+      }
+    | undefined;
+  /** @internal The history has those results again, for a model that checks them. */
+  readonly areDeleteResultsChecked?: true;
   /** @internal Reads the text again with the answers of a reading, which learns the questions that it leaves open. */
   readonly reread?: (reading: Reading) => LoadedHistory;
   /** Why this history cannot be checked. It can still be converted. */

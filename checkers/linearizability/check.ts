@@ -145,7 +145,7 @@ export async function isLinearizable(
   history: History,
   model: Model<unknown>,
   budget: Budget,
-  options: Pick<CheckOptions, 'nilReads'>,
+  options: Pick<CheckOptions, 'nilReads' | 'threads'>,
 ): Promise<boolean> {
   const checked = await checkKeys(history, model, budget, options);
   return isEachKeyValid(checked) && checked.succeeded;

@@ -6,17 +6,19 @@ import type { Model } from '../model.ts';
 import { type CheckOptions, check } from './check.ts';
 import { withoutNilReads } from './explain/nil-reads.ts';
 
-interface LinearizableOptions<State> extends CheckOptions {
+export interface LinearizableOptions<State> extends CheckOptions {
   readonly model: Model<State>;
   /** The state that a built-in model starts from, if it is not empty. */
   readonly initial?: CountOptions['initial'];
+  /** Set for a model that is derived from the built-in one of its name. */
+  readonly isBuiltIn?: true;
 }
 
 /** Checks every key of the history against the model. See {@link check} for the verdicts. */
 export function linearizable<State>(options: LinearizableOptions<State>): Checker {
   const { model, initial, nilReads } = options;
   // Only a custom model knows which of its calls write.
-  const isBuiltIn = model.type?.source !== undefined || initial === 'unknown';
+  const isBuiltIn = options.isBuiltIn === true || model.type?.source !== undefined || initial === 'unknown';
   const calls = isBuiltIn ? objectCalls[model.name] : undefined;
   return {
     name: 'linearizable',

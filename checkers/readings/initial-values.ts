@@ -35,7 +35,9 @@ export function askAboutStart(
     if (validIf?.of !== 'initial' && !(canBeUnknown && isFirstOnKey(history, found))) continue;
     const { call, result } = operations.find(({ id }) => id === culprit) ?? {};
     const seen = call?.f === 'cas' && result?.mismatch !== true ? Object(call.value)[0] : result?.value;
-    const value: Json = (validIf?.of === 'initial' ? validIf.value : seen) ?? null;
+    // The result of a delete shows no value.
+    const shown = call?.f === 'delete' ? undefined : seen;
+    const value: Json = (validIf?.of === 'initial' ? validIf.value : shown) ?? null;
     const parts: readonly Json[] = Array.isArray(value) && !canBeUnknown ? value : [value];
     if (value !== null && parts.every((part) => isWritten(history, culprit, part))) continue;
     if (value !== null && (!canBeUnknown || canonicalJson(value).length <= maxLength))

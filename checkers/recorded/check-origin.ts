@@ -12,7 +12,7 @@ import type { Reading } from '../readings/reading.ts';
 import type { BuiltInChecker } from '../registry.ts';
 import { type CheckedCalls, decideRecorded } from './decide-recorded.ts';
 import type { HistoryOrigin } from './history-origin.ts';
-import { modelChecker } from './model-checker.ts';
+import { type CallsToCheck, withModelChecker } from './model-checker.ts';
 import {
   findRefused,
   type KnownCalls,
@@ -41,13 +41,13 @@ export function checkWithModel(
     const { initial } = calls;
     const started = entry === undefined || initial === settings.initial ? model : restarted(entry, initial);
     const orders = reading.assumed.length === 0 ? search.orders : undefined;
-    return modelChecker(calls, started, { ...search, orders });
+    return withModelChecker(calls, started, { ...search, orders }, budget);
   });
 }
 
 export function checkAsKv(origin: HistoryOrigin, checker: Checker, budget: Budget): Promise<CheckResult> {
   const settings = { hasCustomModel: false, hasVersions: false };
-  return checkOrigin(origin, { checker: 'kv' }, settings, budget, () => checker);
+  return checkOrigin(origin, { checker: 'kv' }, settings, budget, async (calls) => ({ ...calls, checker }));
 }
 
 /** Undefined if the model starts as it does by default. */
@@ -69,14 +69,13 @@ async function checkOrigin(
   spec: BuiltInChecker,
   settings: Omit<RecordedOptions, keyof HistoryOrigin>,
   budget: Budget,
-  checkerOf: (calls: KnownCalls, reading: Reading) => Checker,
+  prepare: (calls: KnownCalls, reading: Reading) => Promise<CallsToCheck>,
 ): Promise<CheckResult> {
   const options = { ...origin, ...settings };
   try {
     const settled = withSettledCalls(withFields(await load(options.hasCustomModel), options), options);
     const decided = await decideRecorded(settled, options, async (reading, assumed) => {
-      const calls = knownCalls(settled, spec, reading, assumed);
-      const checker = checkerOf(calls, reading);
+      const { checker, ...calls } = await prepare(knownCalls(settled, spec, reading, assumed), reading);
       const history = calls.loaded.history.withTimes();
       const result = withMissingData(checker.name, await checker.check(history, budget), history);
       return { ...calls, result };

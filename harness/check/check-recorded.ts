@@ -13,9 +13,8 @@ import { objectChecker } from '../../checkers/objects/object-checker.ts';
 import type { ModelEntry } from '../../checkers/objects/registry.ts';
 import { Reading } from '../../checkers/readings/reading.ts';
 import { decideRecorded } from '../../checkers/recorded/decide-recorded.ts';
-import { modelChecker } from '../../checkers/recorded/model-checker.ts';
+import { type CallsToCheck, withModelChecker } from '../../checkers/recorded/model-checker.ts';
 import {
-  type KnownCalls,
   knownCalls,
   objectOf,
   type RecordedOptions,
@@ -38,7 +37,7 @@ import { type NotedResult, noteUnseenWrites } from './note-unseen-writes.ts';
 import { bankFrom, hasVersions, modelOf, requestedModel, startOf } from './requested-model.ts';
 import { suggestIndefinite } from './suggest-indefinite.ts';
 import { rejectUnknownCalls } from './suggest-models.ts';
-import { suggestingDuplicates, suggestingWeakerCheck } from './suggest-weaker-check.ts';
+import { suggestingLeniency, suggestingWeakerCheck } from './suggest-weaker-check.ts';
 import { refuseAllow, refuseOrders, refuseReadOptions } from './unused-options.ts';
 
 /** `mayBeQueue`: the model was inferred from push and pop. */
@@ -74,13 +73,12 @@ export async function checkRecorded(
     );
     return checkLoadedHistory(path, named, checker, checker.name, requested, listener);
   }
-  let budget: Budget | undefined;
+  // The budget starts once the file is read, and covers all readings.
+  const budget = budgetOf(requested, listener);
   const decided = await decideRecorded(named, given, async (reading, assumed) => {
     const entry = mayBeQueue && reading.assumes('queue') ? modelOf('queue') : model;
     const orders = reading.assumed.length === 0 ? listener.orders : undefined;
-    const prepared = await prepare(named, { model: entry, reading, orders }, assumed, requested);
-    // The budget starts once the file is read, and covers all readings.
-    budget ??= budgetOf(requested, listener);
+    const prepared = await prepare(named, { model: entry, reading, orders, budget }, assumed, requested);
     const result = await checkSafely(prepared.checker, prepared.loaded.history.withTimes(), budget, {
       isPartial: named.truncated !== undefined,
     });
@@ -88,16 +86,16 @@ export async function checkRecorded(
   });
   const { loaded } = decided;
   const { result, excused } = await withUnseenWrites(
-    objectOf(decided.spec) === 'set' ? suggestingDuplicates(decided.result) : decided.result,
+    suggestingLeniency(decided.result, objectOf(decided.spec)),
     decided,
   );
   const notes = await suggestIndefinite(
     result,
     named.history,
     requested.assume,
-    budget as Budget,
+    budget,
     async (history, limit) => {
-      const choice = { model, reading: new Reading([], requested.assume), orders: undefined };
+      const choice = { model, reading: new Reading([], requested.assume), orders: undefined, budget: limit };
       const { checker, loaded } = await prepare({ ...named, history }, choice, given, {
         ...requested,
         threads: 0,
@@ -125,11 +123,11 @@ interface Choice {
   readonly model: ModelEntry | undefined;
   readonly reading: Reading;
   readonly orders: CheckListener['orders'];
+  readonly budget: Budget;
 }
 
 /** A history under one reading, with its checker. */
-interface Prepared extends KnownCalls {
-  readonly checker: Checker;
+interface Prepared extends CallsToCheck {
   /** The name of the model or checker. */
   readonly name: string;
   readonly options: CheckFileOptions;
@@ -137,7 +135,7 @@ interface Prepared extends KnownCalls {
 
 async function prepare(
   named: LoadedHistory,
-  { model, reading, orders }: Choice,
+  { model, reading, orders, budget }: Choice,
   assumed: RecordedOptions,
   requested: CheckFileOptions,
 ): Promise<Prepared> {
@@ -148,10 +146,11 @@ async function prepare(
   const calls = knownCalls(named, spec, reading, assumed);
   const options: CheckFileOptions = { ...withoutInitial, ...defined({ initial: calls.initial }) };
   const search = { algorithm, threads, nilReads, orders };
-  const exact =
+  const { areClientsUnknown } = calls.loaded;
+  const { checker: exact, loaded } =
     model === undefined
-      ? await checkerOf(given, { ...options, areClientsUnknown: calls.loaded.areClientsUnknown }, search)
-      : modelChecker(calls, startOf(model, calls.initial), search);
+      ? { ...calls, checker: await checkerOf(given, { ...options, areClientsUnknown }, search) }
+      : await withModelChecker(calls, startOf(model, calls.initial), search, budget);
   // The weaker checks start from empty objects, and refuse the flags of the workload's checker and of the search.
   const hasOwnFlags =
     assumed.initial !== undefined ||
@@ -161,6 +160,7 @@ async function prepare(
     spec.checker === 'consistency' || hasOwnFlags ? exact : suggestingWeakerCheck(exact, objectOf(spec));
   return {
     ...calls,
+    loaded,
     checker: judgingFinalReads(checker, spec, options),
     name: model?.name ?? checker.name,
     options,

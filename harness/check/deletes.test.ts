@@ -79,16 +79,39 @@ it('a write of null is a delete, unless reads tell null from absent', async () =
   expect(await checkText(jsonLines(['write', null], ['delete'], read(_), read(null)))).toMatch(/^INVALID/);
 });
 
-it.each([
-  [true, true],
-  [true, false],
-  [1, 0],
-])('the results %j and %j of two deletes are named as not checked', async (first, second) => {
-  const lines: Line[] = [['write', 1], read(1), ['delete', _, first], ['delete', _, second]];
-  expect(await checkText(jsonLines(...lines, read(null)))).toMatch(
-    /^VALID.*not checked: result of delete \(2 times\).*--model kv/s,
-  );
-  expect(await checkText(jsonLines(...lines, read(1)))).toMatch(cameBack);
+describe('the results of deletes', () => {
+  const deletes = (...results: unknown[]): Line[] => results.map((result) => ['delete', _, result]);
+  const after = (...lines: Line[]): string => jsonLines(['write', 1], read(1), ...lines);
+  const unchecked = /^VALID.*not checked: result of delete.*--model kv/s;
+  const absentKey = /^INVALID: impossible delete(?!.*Still holds)/s;
+  const checked = /^VALID(?!.*not checked)/s;
+
+  it.each<[unknown[], string, RegExp]>([
+    [[true, true], '', unchecked],
+    [[true, false], '', checked],
+    [[1, 0], '', checked],
+    [[true, true, false], '', absentKey],
+    [[1, 0, 1], '', absentKey],
+    [[true, true, false], '--initial unknown', absentKey],
+    [[true, true, false], '--assume zero-count-failed', unchecked],
+    // The first delete met the key, so false does not mean that it was absent.
+    [[false, true, true], '', unchecked],
+  ])('%j with "%s" give %s', async (results, flags, verdict) => {
+    expect(await checkText(after(...deletes(...results), read(null)), flags)).toMatch(verdict);
+  });
+
+  it('hide no key that came back', async () => {
+    expect(await checkText(after(...deletes(true, false), read(1)))).toMatch(cameBack);
+  });
+
+  it('may be due to an initial value, or to a write that timed out', async () => {
+    const preloaded = jsonLines(...deletes(true, false), ['write', 1], read(1));
+    expect(await checkText(preloaded)).toMatch(/^UNKNOWN: did the store start empty/);
+    const timedOut: Line = ['write', 2, _, { type: 'fail', error: 'timeout' }];
+    expect(await checkText(after(timedOut, ...deletes(true, true, false)))).toMatch(
+      /^UNKNOWN.*timeouts-are-indefinite/,
+    );
+  });
 });
 
 it('a delete that returned false may have been declined', async () => {

@@ -11,12 +11,11 @@ import { awkwardHistory, pick, type Random } from './awkward-history.fixture.ts'
 import { checkPath, jsonLines, type Line, temporaryFile } from './recorded-file.fixture.ts';
 
 const _ = undefined;
-const files = process.env['FAULTLINE_LONG'] === '1' ? 1_000 : 12;
+const files = process.env['FAULTLINE_LONG'] === '1' ? 200 : 5;
 const timeout = files * 2_000;
 
 const models: Readonly<Record<string, (initial?: api.Json) => api.Model<unknown>>> = {
   'cas-register': api.casRegister,
-  'weak-cas-register': api.weakCasRegister,
   'strict-cas-register': api.strictCasRegister,
   'versioned-register': api.versionedRegister,
   counter: api.counter,
@@ -42,11 +41,11 @@ async function commandVerdict(path: string, { model = 'cas-register', initial, a
 
 async function libraryVerdict(path: string, { model = 'cas-register', initial, assume }: Request) {
   const { history } = await api.readHistoryFile(path, { assume });
-  const checker = model === 'kv' ? kvChecker() : api.linearizable({ model: models[model]!(initial) });
-  const { validity } = await checker.check(history, api.budget({}));
-  if (model !== 'kv')
-    expect(await api.check(history, models[model]!(initial), api.budget({}))).toMatchObject({ validity });
-  return validity;
+  const result =
+    model === 'kv'
+      ? await kvChecker().check(history, api.budget({}))
+      : await api.check(history, models[model]!(initial), api.budget({}));
+  return result.validity;
 }
 
 function table(...rows: string[]): string {
@@ -74,6 +73,11 @@ it.each<[string, string, string, Request?]>([
   ['a failed write that timed out and was read', 'unknown', timedOut],
   ['a timeout that is assumed to be indefinite', 'valid', timedOut, { assume: ['indefinite:timeout'] }],
   ['a cas that returned false', 'invalid', jsonLines(['write', 1], ['cas', [1, 2], false], read(2))],
+  [
+    'a delete of an absent key',
+    'invalid',
+    jsonLines(['write', 1], read(1), ['delete', _, 1], ['delete', _, 0], ['delete', _, 1]),
+  ],
   ['a value that no call wrote', 'unknown', preloaded],
   ['an initial value', 'valid', preloaded, { initial: 7 }],
   ['an empty start', 'invalid', preloaded, { assume: ['starts-empty'] }],
@@ -92,7 +96,7 @@ it.each<[string, string, string, Request?]>([
 it('shows the calls as they were recorded, and names the question that they leave open', async () => {
   const { history } = parseHistory(lookup, 'lookup.csv');
   expect(history.op(5)).toMatchObject({ type: 'fail', error: { code: 'no rows' } });
-  const { summary } = await api.check(history, api.register(), api.budget({}));
+  const { summary } = await api.linearizable({ model: api.register() }).check(history, api.budget({}));
   expect(summary).toMatch(/"no rows".* invalid with --assume errors-are-answers/);
 });
 

@@ -113,7 +113,7 @@ it.each([
   [1, { type: 'fail' }, '', 'VALID'],
   [1, { type: 'fail', error: 'not leader' }, '', 'VALID'],
   [1, { type: 'info', error: 412 }, '', 'VALID'],
-  [1, { type: 'fail', error: 412 }, '', 'INVALID: spurious cas failure'],
+  [1, { type: 'fail', error: 412 }, '', 'INVALID: spurious cas failure.*--model weak-cas-register'],
   [1, { type: 'fail', error: 'precondition failed' }, '', 'INVALID: spurious cas failure'],
   [1, { type: 'fail', error: 'version conflict' }, '', 'INVALID: spurious cas failure'],
   [1, { type: 'fail', status: 412 }, '', 'INVALID: spurious cas failure'],

@@ -38,10 +38,20 @@ const weakerChecks: Readonly<Record<string, readonly WeakerCheck[]>> = {
   ],
 };
 
-/** For a set, whose elements may be messages that are delivered at least once. */
-export function suggestingDuplicates(result: CheckResult): CheckResult {
-  if (result.counterexamples?.[0]?.shape !== 'appended-twice') return result;
-  return { ...result, summary: `${result.summary}; if elements may repeat, use --allow duplicated` };
+/** Violations that some correct systems have by design. A set's elements may be messages that are delivered at least once. */
+const leniencies = [
+  { object: 'set', shape: 'appended-twice', advice: 'if elements may repeat, use --allow duplicated' },
+  {
+    object: 'cas-register',
+    shape: 'failed-cas',
+    advice: 'if the cas is built on versions, use --model weak-cas-register',
+  },
+];
+
+export function suggestingLeniency(result: CheckResult, object: string): CheckResult {
+  const shape = result.counterexamples?.[0]?.shape;
+  const found = leniencies.find((each) => each.object === object && each.shape === shape);
+  return found === undefined ? result : { ...result, summary: `${result.summary}; ${found.advice}` };
 }
 
 export function suggestingWeakerCheck(checker: Checker, object: string): Checker {

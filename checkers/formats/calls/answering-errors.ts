@@ -1,7 +1,6 @@
 // Many clients throw when a key is absent or a queue is empty. Such an error is the store's answer, and may be a wrong one.
 
 import { phases } from '../../faults/fault-spans.ts';
-import { ABSENT } from '../../history/columns.ts';
 import {
   type ErrorMeaning,
   errorText,
@@ -16,6 +15,7 @@ import type { Json } from '../../json.ts';
 import { errorSubject } from '../../readings/error-subject.ts';
 import type { Reading } from '../../readings/reading.ts';
 import { plainName } from '../table/table-columns.ts';
+import { asAbsentReads } from './absent-reads.ts';
 import { withFailedCalls } from './failed-calls.ts';
 import type { CallReader } from './known-calls.ts';
 
@@ -81,7 +81,6 @@ export function absentUpdates(
   return (loaded, { reading, skipResults, doubtsErrors }) => {
     if (skipResults === true || doubtsErrors === true) return loaded;
     const { history, notes } = loaded;
-    const { columns, dictionary } = history.raw;
     const meanings = new Map<OpError, ErrorMeaning | undefined>();
     const errors = new Map<number, OpError>();
     for (const index of history.raw.errors) {
@@ -99,15 +98,10 @@ export function absentUpdates(
     const completions = answersAmong(errors, history, reading, undefined);
     const [first] = completions;
     if (first === undefined) return loaded;
-    const [f, value] = [columns.f.slice(), columns.value.slice()];
-    for (const index of completions.flatMap((end) => [history.partner(end), end])) {
-      f[index] = dictionary.intern(query);
-      value[index] = ABSENT;
-    }
     const example = errorText(errors.get(first) as OpError);
     return {
       ...loaded,
-      history: history.withColumns({ f, value }).withOutcomes(completions, 'ok'),
+      history: asAbsentReads(history, completions, query),
       notes: [...notes, `a ${history.f(first)} with ${example} is treated as a read of an absent key`],
     };
   };

@@ -21,5 +21,10 @@ export const zeroAfterDelete: CallReader = (loaded, { reading, skipResults }) =>
     value[index] = dictionary.intern(0);
   }
   const note = 'a delete is treated as a write of 0';
-  return { ...loaded, history: history.withColumns({ f, value }), notes: [...notes, note] };
+  return {
+    ...loaded,
+    history: history.withColumns({ f, value }),
+    notes: [...notes, note],
+    deleteResults: undefined,
+  };
 };

@@ -29,7 +29,9 @@ export function callNoun({ call, result }: Pick<Operation, 'call' | 'result'>): 
   const { f, value } = call;
   if (f === 'cas') return `the cas ${fromTo(value)}`;
   if (value !== undefined) return `the ${f} of ${valueText(value)}`;
-  return result?.value === undefined ? `the ${f}` : `the ${f} of ${valueText(result.value)}`;
+  return result?.value === undefined || f === 'delete'
+    ? `the ${f}`
+    : `the ${f} of ${valueText(result.value)}`;
 }
 
 /** `the write of 2 (operation 118)`. */
