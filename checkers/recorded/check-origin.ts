@@ -57,11 +57,8 @@ function initialOf({ type }: Model<unknown>, entry: ModelEntry): RecordedOptions
 }
 
 /** A reading tries an unknown start only for a model that has one. */
-function restarted(
-  { make, makeFromUnknown }: ModelEntry,
-  initial: RecordedOptions['initial'],
-): Model<unknown> {
-  return initial === 'unknown' ? makeFromUnknown!() : make(initial?.value);
+function restarted(entry: ModelEntry, initial: RecordedOptions['initial']): Model<unknown> {
+  return initial === 'unknown' ? entry.makeFromUnknown!() : entry.make(initial?.value);
 }
 
 async function checkOrigin(

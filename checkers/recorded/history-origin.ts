@@ -10,7 +10,7 @@ export interface HistoryOrigin {
   readonly read: ReadOptions;
   readonly assume: Answers;
   /** The operations as they were recorded, for a built-in model or for a custom one. Throws a HistoryFileError. */
-  load(hasCustomModel: boolean): Promise<LoadedHistory>;
+  readonly load: (hasCustomModel: boolean) => Promise<LoadedHistory>;
 }
 
 export const origins = new WeakMap<History, HistoryOrigin>();

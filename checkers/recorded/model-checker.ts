@@ -60,7 +60,7 @@ async function checkDeleteResults(
   const isStartUnknown = calls.initial === 'unknown';
   const register = (isStartUnknown ? modelNamed(model.name)?.make() : model) as Model<RegisterState>;
   const found: Parameters<NonNullable<typeof orders>>[] = [];
-  const { name, check } = linearizable({
+  const checker = linearizable({
     ...options,
     model: withReportingDeletes(register, isStartUnknown),
     isBuiltIn: true,
@@ -70,8 +70,8 @@ async function checkDeleteResults(
   const loaded = restoringDeleteResults(calls.loaded);
   const halfTheTime = withDeadline((budget.timeLeftMs?.() ?? Infinity) / 2, budget);
   const limit = withMaxPolls(minPolls + pollsPerEvent * loaded.history.length, halfTheTime);
-  const result = await check(loaded.history.withTimes(), limit);
+  const result = await checker.check(loaded.history.withTimes(), limit);
   if (isOutOfBudget(result)) return undefined;
   for (const order of found) orders?.(...order);
-  return { ...calls, loaded, checker: { name, check: async () => result } };
+  return { ...calls, loaded, checker: { name: checker.name, check: async () => result } };
 }

@@ -8,13 +8,12 @@ import { illegal, type Model } from '../../model.ts';
 import { describeRegister, type RegisterState } from './register-model.ts';
 
 /**
- * `register`, with deletes that may return true if the key existed, and false if it did not. A delete that needs any value but one
+ * The model `plain`, with deletes that may return true if the key existed, and false if it did not. A delete that needs any value but one
  * is not a move, so only the general search applies.
  */
-export function withReportingDeletes(
-  { move, ...register }: Model<RegisterState>,
-  isStartUnknown: boolean,
-): Model<unknown> {
+export function withReportingDeletes(plain: Model<RegisterState>, isStartUnknown: boolean): Model<unknown> {
+  const register = { ...plain };
+  delete register.move;
   const model: Model<RegisterState> = {
     ...register,
     step(state, call, result) {
@@ -27,7 +26,7 @@ export function withReportingDeletes(
   };
   const before = (call: Call, result: Result): Found<RegisterState> => {
     if (existedFor(call, result) === true) return { state: anyValue };
-    const { needs, forbids } = move?.(call, result) ?? {};
+    const { needs, forbids } = plain.move?.(call, result) ?? {};
     return forbids === undefined ? (needs ?? { state: undefined }) : undefined;
   };
   const fromAnyState = (): Model<unknown> => ({ ...register, ...untilTold(model, before), fromAnyState });
