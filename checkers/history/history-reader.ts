@@ -26,12 +26,24 @@ export interface LoadedHistory {
   readonly areClientsUnknown?: boolean;
   /** @internal The file calls no operation ok, so those that have an end and no error count as that. */
   readonly areSuccessesAssumed?: true;
+  /** @internal Some columns have no role, and only `keepsFields` would keep them as they are. */
+  readonly hasOtherColumns?: true;
   /** @internal The file numbers its functions, and this says which names they got, as in `Op 0 is get, 1 is put`. */
   readonly guessedFunctions?: string;
   /** The line on which an event begins, by its index. */
   readonly lineOf?: (event: number) => number;
   /** @internal The calls show that null stands for an absent key. */
   readonly isNullAbsent?: true;
+  /** @internal The completions of deletes by their results, true or 1 and false or 0, if these may say whether the key existed. */
+  readonly deleteResults?:
+    | {
+        readonly positive: readonly number[];
+        readonly negative: readonly number[];
+        readonly isCount: boolean;
+      }
+    | undefined;
+  /** @internal The history has those results again, for a model that checks them. */
+  readonly areDeleteResultsChecked?: true;
   /** @internal Reads the text again with the answers of a reading, which learns the questions that it leaves open. */
   readonly reread?: (reading: Reading) => LoadedHistory;
   /** Why this history cannot be checked. It can still be converted. */
@@ -52,7 +64,7 @@ export interface ReadOptions {
   readonly nullIsValue?: boolean | undefined;
   /** For custom models: keeps unknown columns as fields, and accepts Porcupine's `Input` and `Output`. */
   readonly keepsFields?: boolean | undefined;
-  /** For a text with two readings: the answers, as for `--assume`, such as `line-order`. */
+  /** The answers to the questions that the file leaves open, as for `--assume`, such as `line-order`. */
   readonly assume?: readonly string[] | undefined;
   /** Detected by default. */
   readonly format?: FormatName | undefined;

@@ -1,7 +1,6 @@
 // Many clients throw when a key is absent or a queue is empty. Such an error is the store's answer, and may be a wrong one.
 
 import { phases } from '../../faults/fault-spans.ts';
-import { ABSENT } from '../../history/columns.ts';
 import {
   type ErrorMeaning,
   errorText,
@@ -16,6 +15,8 @@ import type { Json } from '../../json.ts';
 import { errorSubject } from '../../readings/error-subject.ts';
 import type { Reading } from '../../readings/reading.ts';
 import { plainName } from '../table/table-columns.ts';
+import { asAbsentReads } from './absent-reads.ts';
+import { withFailedCalls } from './failed-calls.ts';
 import type { CallReader } from './known-calls.ts';
 
 interface Query {
@@ -80,7 +81,6 @@ export function absentUpdates(
   return (loaded, { reading, skipResults, doubtsErrors }) => {
     if (skipResults === true || doubtsErrors === true) return loaded;
     const { history, notes } = loaded;
-    const { columns, dictionary } = history.raw;
     const meanings = new Map<OpError, ErrorMeaning | undefined>();
     const errors = new Map<number, OpError>();
     for (const index of history.raw.errors) {
@@ -98,25 +98,30 @@ export function absentUpdates(
     const completions = answersAmong(errors, history, reading, undefined);
     const [first] = completions;
     if (first === undefined) return loaded;
-    const [f, value] = [columns.f.slice(), columns.value.slice()];
-    for (const index of completions.flatMap((end) => [history.partner(end), end])) {
-      f[index] = dictionary.intern(query);
-      value[index] = ABSENT;
-    }
     const example = errorText(errors.get(first) as OpError);
     return {
       ...loaded,
-      history: history.withColumns({ f, value }).withOutcomes(completions, 'ok'),
+      history: asAbsentReads(history, completions, query),
       notes: [...notes, `a ${history.f(first)} with ${example} is treated as a read of an absent key`],
     };
   };
 }
 
+/** A failed cas was refused if it has a status such as 412 outside its error, and that error has no known meaning. */
+export const refusalStatuses: CallReader = (loaded, { skipResults }) => {
+  if (skipResults === true) return loaded;
+  const { history } = loaded;
+  const refused = completionsWhere(history, ({ f, outcome }) => f === 'cas' && outcome === 'fail')
+    .filter((end) => meaningOf(history.error(end)) === undefined)
+    .filter((end) => errorElsewhere(history, end, (meaning) => meaning === 'rejected') !== undefined);
+  return refused.length === 0 ? loaded : { ...loaded, history: withFailedCalls(history, [...refused]) };
+};
+
 /** By completion: why a call of `f` did not succeed. */
 function errorsOf(history: History, f: string): ReadonlyMap<number, OpError> {
   const errors = new Map<number, OpError>();
   for (const index of completionsWhere(history, (kind) => kind.f === f && kind.outcome !== 'ok')) {
-    const error = history.error(index) ?? errorElsewhere(history, index);
+    const error = history.error(index) ?? errorElsewhere(history, index, mayBeNothing);
     if (error !== undefined) errors.set(index, error);
   }
   return errors;
@@ -126,7 +131,11 @@ const errorFields =
   /(?:^|_)(?:err|error|errno|exception|status|code|reason|cause|message|msg|details?|result|response)$/;
 
 /** Some recorders put the error in place of the result, or in a field such as `status`. */
-function errorElsewhere(history: History, completion: number): OpError | undefined {
+function errorElsewhere(
+  history: History,
+  completion: number,
+  isWanted: (meaning: ErrorMeaning | undefined) => boolean,
+): OpError | undefined {
   const { columns, ext } = history.raw;
   const hasResult = columns.value[completion] !== columns.value[history.partner(completion)];
   if (!hasResult && !ext.has(completion)) return undefined;
@@ -135,5 +144,5 @@ function errorElsewhere(history: History, completion: number): OpError | undefin
   );
   return [...fields.map(([, value]) => value), hasResult ? history.value(completion) : null]
     .map((value = null) => ({ code: typeof value === 'string' ? value : JSON.stringify(value) }))
-    .find((error) => mayBeNothing(meaningOf(error)));
+    .find((error) => isWanted(meaningOf(error)));
 }
