@@ -132,6 +132,12 @@ export function saysNothingOfData(meaning: ErrorMeaning | undefined): boolean {
   );
 }
 
+/** Whether a cas was told that the value differs. An error about a version says only that something changed since the client's read. */
+export function refusesValue(error: OpError | undefined): boolean {
+  if (error === undefined || meaningOf(error) !== 'rejected') return false;
+  return !/version|revision|sequence|generation|etag|exists/i.test(`${error.code} ${error.message ?? ''}`);
+}
+
 export function mayBeUnanswered(meaning: ErrorMeaning | undefined): boolean {
   return meaning === 'unanswered' || meaning === 'maybe-unanswered' || meaning === 'nothing-or-unanswered';
 }

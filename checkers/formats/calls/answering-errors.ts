@@ -7,6 +7,7 @@ import {
   isNotFound,
   mayBeNothing,
   meaningOf,
+  refusesValue,
 } from '../../history/error-meanings.ts';
 import type { History } from '../../history/history.ts';
 import type { OpError } from '../../history/operation.ts';
@@ -113,7 +114,7 @@ export const refusalStatuses: CallReader = (loaded, { skipResults }) => {
   const { history } = loaded;
   const refused = completionsWhere(history, ({ f, outcome }) => f === 'cas' && outcome === 'fail')
     .filter((end) => meaningOf(history.error(end)) === undefined)
-    .filter((end) => errorElsewhere(history, end, (meaning) => meaning === 'rejected') !== undefined);
+    .filter((end) => errorElsewhere(history, end, refusesValue) !== undefined);
   return refused.length === 0 ? loaded : { ...loaded, history: withFailedCalls(history, [...refused]) };
 };
 
@@ -121,7 +122,8 @@ export const refusalStatuses: CallReader = (loaded, { skipResults }) => {
 function errorsOf(history: History, f: string): ReadonlyMap<number, OpError> {
   const errors = new Map<number, OpError>();
   for (const index of completionsWhere(history, (kind) => kind.f === f && kind.outcome !== 'ok')) {
-    const error = history.error(index) ?? errorElsewhere(history, index, mayBeNothing);
+    const error =
+      history.error(index) ?? errorElsewhere(history, index, (each) => mayBeNothing(meaningOf(each)));
     if (error !== undefined) errors.set(index, error);
   }
   return errors;
@@ -134,7 +136,7 @@ const errorFields =
 function errorElsewhere(
   history: History,
   completion: number,
-  isWanted: (meaning: ErrorMeaning | undefined) => boolean,
+  isWanted: (error: OpError) => boolean,
 ): OpError | undefined {
   const { columns, ext } = history.raw;
   const hasResult = columns.value[completion] !== columns.value[history.partner(completion)];
@@ -144,5 +146,5 @@ function errorElsewhere(
   );
   return [...fields.map(([, value]) => value), hasResult ? history.value(completion) : null]
     .map((value = null) => ({ code: typeof value === 'string' ? value : JSON.stringify(value) }))
-    .find((error) => isWanted(meaningOf(error)));
+    .find(isWanted);
 }

@@ -1,4 +1,4 @@
-import { meaningOf } from '../../history/error-meanings.ts';
+import { meaningOf, refusesValue } from '../../history/error-meanings.ts';
 import type { Json } from '../../json.ts';
 import type { Model } from '../../model.ts';
 import { allowedCalls } from '../unsupported-input.ts';
@@ -13,7 +13,7 @@ import { type RegisterState, registerModel } from './register-model.ts';
  */
 export function casRegister(initial?: Json): Model<RegisterState> {
   return registerWithCas('cas-register', casRegister, initial, {
-    readsFailure: ({ f }, error) => f === 'cas' && meaningOf(error) === 'rejected',
+    readsFailure: ({ f }, error) => f === 'cas' && refusesValue(error),
     checksFailuresLast: true,
   });
 }
@@ -24,8 +24,8 @@ export function weakCasRegister(initial?: Json): Model<RegisterState> {
 }
 
 /**
- * Like {@link casRegister}, but a cas that failed without an error also proves that the value was not `from`. Porcupine
- * reads Jepsen's etcd logs in this way.
+ * Like {@link casRegister}, but a cas that failed without an error, or with one about a version, also proves
+ * that the value was not `from`. Porcupine reads Jepsen's etcd logs in this way.
  */
 export function strictCasRegister(initial?: Json): Model<RegisterState> {
   return registerWithCas('strict-cas-register', strictCasRegister, initial, {
