@@ -26,8 +26,8 @@ const onMac = { NODE_OPTIONS: '--require ./mac.cjs', HABITS: 'none' };
 const withoutDocker = { ...onMac, DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
 const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ');
 
-it.each(["environment: 'sim'", "nemesis: ['slow-disk']"])(
-  'a gate with %s is unknown before it starts',
+it.each(['', "environment: 'sim'"])(
+  'a gate with the fuzz entry {%s} is unknown before it starts',
   async (fuzz) => {
     await using place = await project(fuzz);
     const { exitCode, stdout } = await place.startWith(withoutDocker, 'gate');
@@ -47,13 +47,6 @@ it("the tutorial's gate does not fall back on real time", async () => {
   const { stdout, stderr } = await place.startWith(withoutDocker, 'gate', '--dry-run');
   expect(stdout).toContain('--env sim');
   expect(stderr).toContain('this gate cannot run here');
-});
-
-it('a gate that does not ask for the simulator names the faults that it loses', async () => {
-  await using place = await project();
-  const { stdout, stderr } = await place.startWith(withoutDocker, 'gate', '--dry-run');
-  expect(stdout).toContain('--env local');
-  expect(stderr).toMatch(/does not test the faults .*slow-disk.*, or fuzzing in the simulator/);
 });
 
 it('a gate without a project refuses, and init writes its workflow at the root', async () => {
