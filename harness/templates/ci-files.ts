@@ -220,7 +220,7 @@ function gitlabPipeline(project: Project): string {
   const results = fromRoot(project, 'faultline-runs/gate');
   const excluded = privateFiles.map((files) => `- ${quoted(`${results}/${files}`)}`);
   return `# The simulator needs a privileged runner, such as GitLab.com's hosted runners${project.needsDocker ? ', and so does Docker-in-Docker' : ''}.
-# On a runner that cannot simulate, the gate is unknown if its \`fuzz\` entry has \`environment: 'sim'\`.
+# On a runner that cannot simulate, the gate is unknown.
 # Without that setting, it fuzzes in real time instead, and can pass without testing power loss.
 faultline:
   image: node:26-trixie
