@@ -27,6 +27,7 @@ const checkNames = new Map([
   [shutdownCheck, 'Nodes shut down'],
   ['assertions', "The store's assertions"],
   ['stats', 'Operations succeed'],
+  ['scenario', 'Scenarios finish'],
 ]);
 
 const recoveryTitle = 'Recovery after faults';
