@@ -25,7 +25,7 @@ const slowCall = (from: number, to: number) =>
 
 it.each<[string, readonly (readonly ScriptedOp[])[], recovery: number, outage: number]>([
   [
-    'an outage goes on after the heal',
+    'an outage continues after the heal',
     [served(0), cut(1), refused(1, 2), heal(2), refused(3), served(4)],
     2,
     4,

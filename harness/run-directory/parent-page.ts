@@ -7,7 +7,7 @@ import { link } from './series-directory.ts';
 
 export interface ParentPage {
   readonly kind: 'gate' | 'repetition' | 'campaign' | 'scorecard' | 'tested-run' | 'original-run';
-  /** Its directory, relative to that of the result. */
+  /** The parent's directory, relative to the result's directory. */
   readonly path: string;
 }
 

@@ -1,4 +1,4 @@
-// Follows every link of each kind of result, running and finished. The tests of `cluster`, `why`, `keep` and `merge` follow those of theirs.
+// Follows every link of each kind of result, running and finished. The tests of `cluster`, `why`, `keep` and `merge` check their own links.
 
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

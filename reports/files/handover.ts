@@ -79,7 +79,7 @@ export function evidenceFiles({ watched }: TestRun): readonly string[] {
   return ['report.html', 'results.json', ...(watched?.logs ?? []).map(({ file }) => file)];
 }
 
-/** A command that exits with 0 once the bug is fixed. Undefined for a checked file, a minimized run, and a mutant, whose bug nobody fixes. */
+/** A command that exits with 0 once the bug is fixed. Undefined for a checked file, a minimized run or a mutant. */
 export function fixCheck(run: TestRun): string | undefined {
   const { command, mutant, config } = run.plan;
   if (command === '' || mutant !== undefined || isImported(run)) return undefined;

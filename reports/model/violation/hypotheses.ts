@@ -56,7 +56,7 @@ function guesses(run: TestRun, counterexample: Counterexample, states: NodeState
   const isWatch =
     run.plan.model === 'kv' && ['watch', 'poll'].includes(run.history.f(counterexample.culprit));
   if (isWatch || (counterexample.shape === 'lost-element' && counterexample.mayBeLost === true)) return [];
-  // The usual causes of a loss are about an acknowledgement that came too early.
+  // The guesses about a loss blame an acknowledgment that came too early.
   if (counterexample.shape === 'lost-element' && !losesAcknowledgedWrite(counterexample)) return [];
   if (run.plan.nodes.length === 1 && !isImported(run)) return causesOnSingleNode(run, counterexample);
   if (isMissing(counterexample) && wereAllKilled(run, counterexample))
