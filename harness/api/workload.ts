@@ -42,7 +42,10 @@ export interface Workload {
   readonly firstSuccessTimeoutMs?: number;
   /** With fewer clients, no store could fail this workload. */
   readonly minClients?: number;
-  /** At least one of these functions must succeed after all faults are healed. If absent, liveness is not checked. */
+  /**
+   * At least one of these functions must succeed after all faults are healed. An empty list turns the recovery check off.
+   * Default: the functions of `required`, or else of `calls`, or else of the system's object, other than `reads`.
+   */
   readonly progressCalls?: readonly string[];
   /** If `checker` is an object: the name of the model that `faultline check` uses for the history. */
   readonly model?: string;

@@ -14,6 +14,7 @@ import type { Workload } from '../generator/workload.ts';
 import { isTurnedOff } from './additions/table.ts';
 import type { ResolvedConfig } from './config/test-config.ts';
 import { actionsOf } from './plan-actions.ts';
+import { withRecoveryCalls } from './recovery-calls.ts';
 import { servedObjects } from './refuse-impossible.ts';
 import { withoutCalls } from './skip-calls.ts';
 
@@ -29,7 +30,7 @@ export function workloadOf(
   const asks = (name: AdditionName): boolean => !isTurnedOff(name, config);
   if (typeof workload !== 'string' && skipCalls.length > 0)
     throw new UsageError('--skip-calls only applies to built-in workloads');
-  if (typeof workload === 'object') return workload;
+  if (typeof workload === 'object') return withRecoveryCalls(workload, system);
   const sizes = {
     ...size,
     values,
@@ -45,7 +46,7 @@ export function workloadOf(
     ...(workload === actions && actionsOf(system, environment, defined({ finalTimeoutMs, quietTimeMs }))),
     stream: size.stream.fork('workload'),
   };
-  if (typeof workload === 'function') return workload(sizes);
+  if (typeof workload === 'function') return withRecoveryCalls(workload(sizes), system);
   const entry = allWorkloads.find(({ name }) => name === workload);
   if (entry === undefined) throw unknownName('workload', workload, workloadsAndClassics);
   const calls = withoutCalls(entry, servedObjects(system)[entry.object], skipCalls);

@@ -54,6 +54,7 @@ export const loadWorkload: Workload = {
   generator: none,
   checker: { checker: 'linearizable', model: 'register' },
   required: ['read', 'write'],
+  progressCalls: [],
 };
 
 export function loadScript({ phases, groupSize }: Load, nodes: number): OpGenerator {
