@@ -4,6 +4,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { causes } from '../../../harness/core/error-text.ts';
+import { isFailedAssertion } from '../../../harness/core/failed-assertion.ts';
 import { type ErrorLists, outcomeOfError } from './error-outcomes.ts';
 
 interface Row {
@@ -54,8 +56,8 @@ function thrownBy(work: () => void): unknown {
 }
 
 /** A schema may have been applied to an error reply, and `toPass` does not say what kind of error it has retried. */
-function expectedKind({ is, by }: Row): string {
-  if (is === 'outage') return 'store-error';
+function expectedKind({ is, by, error }: Row): string {
+  if (is === 'outage') return causes(error).some(isFailedAssertion) ? 'asserted-outage' : 'store-error';
   if (by === 'zod') return 'invalid-reply';
   return is === 'assertion' || by === 'playwright' ? 'violation' : 'unrecognized-error';
 }
@@ -78,9 +80,11 @@ describe.each([...new Set(rows.map(({ by }) => by))])('the errors of %s', (libra
 it('knows the outages that an adapter lists, also as causes and inside assertions', () => {
   const busy = Object.assign(new Error('slow down'), { status: 429 });
   const errors = [busy, new Error('failed', { cause: busy }), thrownBy(() => assert.ifError(busy))];
-  expect(errors.map((error) => kindOf(error, { outageErrors: [429] }))).toEqual(
-    errors.map(() => 'store-error'),
-  );
+  expect(errors.map((error) => kindOf(error, { outageErrors: [429] }))).toEqual([
+    'store-error',
+    'store-error',
+    'asserted-outage',
+  ]);
   expect(errors.map((error) => kindOf(error, { outageErrors: [428] }))).toEqual(
     errors.map(() => 'violation'),
   );
@@ -105,8 +109,8 @@ it('knows a listed status that is only in the message, but no other number', () 
 
 it('tells a comparison of HTTP statuses from one of counts', () => {
   const [reply, count] = [{ status: 503 }, 503];
-  expect(kindOf(thrownBy(() => assert.equal(reply.status, 200)))).toBe('store-error');
-  expect(kindOf(thrownBy(() => expect(reply.status).toBe(409)))).toBe('store-error');
+  expect(kindOf(thrownBy(() => assert.equal(reply.status, 200)))).toBe('asserted-outage');
+  expect(kindOf(thrownBy(() => expect(reply.status).toBe(409)))).toBe('asserted-outage');
   expect(kindOf(thrownBy(() => assert.equal(count, 200)))).toBe('violation');
   expect(kindOf(thrownBy(() => assert.ok(reply.status < 500)))).toBe('violation');
   reply.status = 404;

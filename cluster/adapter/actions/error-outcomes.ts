@@ -1,6 +1,7 @@
 // The outcome of an action or a property that has thrown.
 
 import {
+  assertedOutageCode,
   invalidReplyCode,
   type Step,
   stepText,
@@ -40,8 +41,8 @@ export function outcomeOfError(
   if (!isSchemaError(error) && isDefinite(error, definite))
     return { type: 'fail', error: { code: 'refused', message } };
   const wrapsOutage = causes(error).some((each) => isFailedAssertion(each) && isAboutOutage(each, isOutage));
-  if (hasTimedOut || wrapsOutage || isOutage(error))
-    return { type: 'info', error: { code: 'store-error', message } };
+  if (wrapsOutage && !hasTimedOut) return { type: 'info', error: { code: assertedOutageCode, message } };
+  if (hasTimedOut || isOutage(error)) return { type: 'info', error: { code: 'store-error', message } };
   // A test program names its own violations.
   if (outageErrors !== undefined && step.isCommand !== true && !causes(error).some(hidesRejection))
     return { type: 'ok', value: { failure: failureOfError(error) } };

@@ -70,7 +70,7 @@ function hasValues(assertion: AssertionError): boolean {
   return expected !== undefined || actual !== undefined;
 }
 
-/** An assertion about a rejection or an HTTP status also fails for an outage, which says nothing about the system. */
+/** An assertion about a rejection or an HTTP status also fails for an outage, which a fault may have caused. */
 export function isAboutOutage(assertion: AssertionError, isOutage: OutageTest): boolean {
   return [...receivedErrors(assertion), ...receivedStatus(assertion)].some(isOutage);
 }

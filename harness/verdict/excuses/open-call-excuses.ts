@@ -12,7 +12,8 @@ export const openCallExcuses = [
     text: {
       what: 'An outage error or a timeout of an action or a property',
       nodes: 'Every node',
-      howLong: 'The whole run. It is listed if the node had served since the last fault.',
+      howLong:
+        'The whole run, or from the first fault on if it fails an assertion. It is listed if the node had served since the last fault.',
       why: 'A service may shed load. The closing lap catches errors that stay.',
     },
     openCall: ({ ending }) => ending === 'outage' && 'a system may fail some calls',

@@ -17,12 +17,13 @@ const steps = [
   { name: 'suite', kind: 'always', isCommand: true },
 ] as const;
 
-/** Passed, an outage, an unrecognized error, and a schema's error. */
+/** Passed, an outage, an unrecognized error, a schema's error, and an outage that failed an assertion. */
 const completions: Record<string, Pick<Op, 'type' | 'error'>> = {
   '+': { type: 'ok' },
   '?': { type: 'info', error: { code: 'store-error', message: 'HTTP 503' } },
   '!': { type: 'info', error: { code: 'unrecognized-error', message: 'seat 7 is odd' } },
   '#': { type: 'info', error: { code: 'invalid-reply', message: 'expected an object' } },
+  '=': { type: 'info', error: { code: 'asserted-outage', message: 'status of seat 7: 500 !== 200' } },
 };
 
 /** Each word is a fault's call, a phase, or a step with its node and outcome. `healthy` is five successful actions. */
@@ -57,6 +58,9 @@ it.each([
   ['healthy kill start healthy suite@n2! final', 'kill'],
   ['healthy final live+ safe+ recheck suite!', 'the quiet time'],
   ['healthy final live!', 'held later'],
+  ['healthy act? kill start final', 'may fail some calls'],
+  ['healthy kill start healthy act= final', 'may fail some calls'],
+  ['healthy final live=', 'may fail some calls'],
 ])('excuses the error in %s', async (script, reason) => {
   expect(sorted(await judge(script))).toMatchObject({
     result: { validity: 'valid' },
@@ -77,6 +81,8 @@ it.each([
   'healthy kill start healthy suite! final',
   'healthy kill start healthy act? suite! final',
   'healthy act# final',
+  'act+ act= final',
+  'healthy safe= kill start healthy final',
   'healthy act@n2+ act@n2+ act@n2+ act@n2+ act@n2+ final live@n2!',
 ])('does not excuse the error in %s', async (script) => {
   const { result, checklist, excused } = sorted(await judge(script));
@@ -84,3 +90,10 @@ it.each([
   expect(checklist.filter(({ status }) => status !== 'met')).toMatchObject([{ obstacle: 'stall' }]);
   expect(excused.filter(({ excuse }) => excuse !== 'outage-error')).toEqual([]);
 });
+
+it.each(['act= healthy final', 'healthy kill act= start act= healthy final'])(
+  'expects the failed assertion in %s',
+  async (script) => {
+    expect(sorted(await judge(script))).toMatchObject({ result: { validity: 'valid' }, excused: [] });
+  },
+);

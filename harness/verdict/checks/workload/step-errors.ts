@@ -1,6 +1,7 @@
 // Checks what actions and properties left open: errors that are not failed assertions, and functions that never ended.
 
 import {
+  assertedOutageCode,
   goalOf,
   hasPassed,
   isRecheckMark,
@@ -23,7 +24,7 @@ import type { JudgedRun } from '../../record/judged-run.ts';
 import { failuresAtEnd } from '../recovery/end-failures.ts';
 
 const maxMessageLength = 200;
-const outageCodes = ['store-error', 'timeout', 'no-client'];
+const outageCodes = ['store-error', assertedOutageCode, 'timeout', 'no-client'];
 
 interface SeenCall extends OpenCall {
   readonly signature: string;
@@ -61,17 +62,40 @@ function outageErrors(ops: readonly Op[], steps: readonly Step[], run: JudgedRun
     lost.map(({ node, f, error = 'timeout' }) => `${node} ${f} ${kindOfError(error)}`),
   );
   const isLost = (op: Op): boolean => lostKinds.has(`${op.node} ${op.f} ${errorKind(op)}`);
+  const firstFaultAt = Math.min(...faultSpans(run.timeline.history, run.plan.faults).map(({ from }) => from));
   const errors = ops.filter((op) => outageCodes.includes(op.error?.code ?? '') && !isLost(op));
   return steps.flatMap((step) =>
     errors
       .filter((op) => op.f === step.name && disturbanceOf(op) === undefined)
-      .map((op) => ({
-        step,
-        ending: 'outage',
-        signature: `${stepText(step)}: ${errorKind(op)}`,
-        sentence: `${stepText(step)} failed while no fault was active: ${errorOf(op)}`,
-      })),
+      .map((op) =>
+        (op.error?.code === assertedOutageCode && op.time < firstFaultAt ? failedAssertion : outage)(
+          step,
+          op,
+        ),
+      ),
   );
+}
+
+function outage(step: Step, op: Op): SeenCall {
+  return {
+    step,
+    ending: 'outage',
+    signature: `${stepText(step)}: ${errorKind(op)}`,
+    sentence: `${stepText(step)} failed while no fault was active: ${errorOf(op)}`,
+  };
+}
+
+/** The test forbids this reply, and no fault has caused it. A cluster that is still forming may have, so it proves no violation. */
+function failedAssertion(step: Step, op: Op): SeenCall {
+  return {
+    step,
+    // Such a property may fail until it holds.
+    ending: step.kind === 'eventually' ? 'outage' : 'error',
+    signature: `${stepText(step)}: ${errorKind(op)}`,
+    sentence: `${stepText(step)} failed an assertion before any fault: ${messageOf(op, step)}`,
+    advice:
+      '; to make that a violation, assert a condition such as status < 500, and to allow it, throw an error before the assertion',
+  };
 }
 
 function unrecognizedErrors(ops: readonly Op[], steps: readonly Step[], run: JudgedRun): readonly SeenCall[] {
