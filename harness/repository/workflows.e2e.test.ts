@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { canLintWorkflows, lintWorkflows } from '../templates/actionlint.fixture.ts';
-import { allowNamespaces, renameForUpload, workflowFile } from '../templates/ci-files.ts';
+import { allowNamespaces, prepareUpload, workflowFile } from '../templates/ci-files.ts';
 import { root } from './documents.fixture.ts';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -39,5 +39,5 @@ it('the gate workflow runs the command of npm run gate, and renames files as ini
   const { scripts } = JSON.parse(read('package.json')) as { scripts: { gate: string } };
   const workflow = read('.github/workflows/gate.yml');
   expect(workflow).toContain(`run: exec ${scripts.gate}\n`);
-  expect(workflow).toContain(renameForUpload('faultline-runs/gate'));
+  for (const step of prepareUpload('faultline-runs/gate')) expect(workflow).toContain(step);
 });

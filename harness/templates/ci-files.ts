@@ -90,10 +90,18 @@ const gitlabDocker = {
 /** `-e` ignores a kernel without this parameter. */
 export const allowNamespaces = 'sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0';
 
-/** upload-artifact fails if a file name has one of these characters, and a store may give its files any name. */
-export function renameForUpload(directory: string): string {
+/**
+ * A run masks its nodes' logs when it ends, so those of one that was killed, as in a canceled job, are removed. upload-artifact also
+ * fails if a file name has one of a few characters, and a store may give its files any name.
+ */
+export function prepareUpload(directory: string): readonly string[] {
+  const remove = `'[ ! -e run.json ] || [ -e results.json ] || rm -rf nodes'`;
   const rename = `'mv -- "$0" "$(printf %s "$0" | tr ":\\"<>|*?" _______)"'`;
-  return `[ ! -d ${directory} ] || find ${directory} -depth -name '*[:"<>|*?]*' -execdir sh -c ${rename} {} \\;`;
+  return [
+    `[ -d ${directory} ] || exit 0`,
+    `find ${directory} -name nodes -prune -execdir sh -c ${remove} \\;`,
+    `find ${directory} -depth -name '*[:"<>|*?]*' -execdir sh -c ${rename} {} \\;`,
+  ];
 }
 
 /** A node's subdirectories have its data, and these files its data or memory. Faultline cannot mask the secrets in them. */
@@ -188,11 +196,10 @@ ${setup.join('')}${install}      - name: Build the store
         with:
           path: ${quoted(corpus)}
           key: ${corpusKey}
-      - name: Rename the files that cannot be uploaded
+      - name: Remove unmasked logs, and rename the files that cannot be uploaded
         if: always()
         run: |
-          ${renameForUpload('faultline-runs/gate')}
-      - if: always()
+${indented(prepareUpload('faultline-runs/gate'), 10)}      - if: always()
         uses: actions/upload-artifact@v7
         with:
           name: faultline
@@ -221,7 +228,6 @@ function gitlabPipeline(project: Project): string {
   const excluded = privateFiles.map((files) => `- ${quoted(`${results}/${files}`)}`);
   return `# The simulator needs a privileged runner, such as GitLab.com's hosted runners${project.needsDocker ? ', and so does Docker-in-Docker' : ''}.
 # On a runner that cannot simulate, the gate is unknown.
-# Without that setting, it fuzzes in real time instead, and can pass without testing power loss.
 faultline:
   image: node:26-trixie
   timeout: 60m
