@@ -2,13 +2,13 @@
 // if it is unambiguous. Contradictions are errors with a location, and a history that cannot be checked gets an
 // `ambiguity`.
 
-import { NEMESIS, NO_PAIR } from '../../history/columns.ts';
+import { NEMESIS } from '../../history/columns.ts';
 import { missingInvocationAdvice } from '../../history/columns-builder.ts';
 import { type History, HistoryBuilder, HistoryError, type NewOp } from '../../history/history.ts';
 import { FormatError, HistoryFileError, type Place } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
 import { splitKeys } from '../../history/keys.ts';
-import { hasOperation, invocationsWhere } from '../../history/operation-kinds.ts';
+import { hasOperation } from '../../history/operation-kinds.ts';
 import { ProcessRenumbering } from '../../history/process-lives.ts';
 import { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
@@ -22,6 +22,8 @@ import { Timestamps } from '../table/timestamps.ts';
 import { withRereading } from '../text-readings.ts';
 import { type Fields, type ImportedOperation, importOperation, marks } from './imported-operation.ts';
 import type { CodeStyle } from './imported-value.ts';
+import { findAmbiguousNil, firstKeyedRead } from './nil-pairs.ts';
+import { processNotes } from './process-notes.ts';
 import { askingAboutOrder, backwardNote } from './time-order.ts';
 
 interface PlacedRecord {
@@ -244,7 +246,8 @@ export class ImportedHistory {
       );
     }
     if (this.#keyed === true || keyedBy !== undefined) history = this.#split(history);
-    const ambiguity = this.style === 'own' ? undefined : this.#ambiguousNil(history);
+    const nil = this.style === 'own' ? undefined : findAmbiguousNil(history);
+    const ambiguity = nil && this.error(nil.message, this.#placeOf(nil.index));
     const ignored = this.ignored.list();
     const loaded: LoadedHistory = {
       history,
@@ -357,29 +360,6 @@ export class ImportedHistory {
     }
   }
 
-  /** Nil alone is an absent value. Within a pair its meaning is unknown, so the history cannot be checked. */
-  #ambiguousNil(history: History): HistoryFileError | undefined {
-    const { dictionary } = history.raw;
-    const nil = dictionary.intern(null);
-    const cas = firstCall(history, 'cas', (value) => {
-      const second = dictionary.member(value, 1);
-      const isAmbiguous = second === nil || dictionary.member(second, 0) !== NO_PAIR;
-      return dictionary.member(value, 0) === nil && isAmbiguous;
-    });
-    const read = firstCall(
-      history,
-      'read',
-      (value) => dictionary.member(value, 0) === nil && dictionary.member(value, 1) === nil,
-    );
-    const first = Math.min(cas ?? Infinity, read ?? Infinity);
-    if (first === Infinity) return undefined;
-    const message =
-      first === cas
-        ? `cas has the value ${bare(JSON.stringify(history.value(first)))}, where nil could mean an absent key or a version; record it as [old new] without nil, or put versions in all values and use the versioned-register model`
-        : 'read has the value [nil nil], which suggests a versioned register; put versions in all values and use the versioned-register model';
-    return this.error(message, this.#placeOf(first));
-  }
-
   #notes(): string[] {
     const notes: string[] = [];
     const { missing, inexact, backward } = this.#times;
@@ -393,50 +373,6 @@ export class ImportedHistory {
     if (inexact > 0) notes.push('the times are not whole nanoseconds, so they show only the order of events');
     if (backward > 0) notes.push(backwardNote(backward));
     if (this.#isRenumbered) notes.push('indices are renumbered from 0');
-    const { afterInfo, whileOpen, names } = this.renumbering;
-    const unnamed = names.has('') ? 'ops without a process are treated as coming from one client' : undefined;
-    if (unnamed !== undefined) notes.push(unnamed);
-    if (names.size > 1 || (names.size === 1 && unnamed === undefined)) {
-      const first = [...names.keys()].find((name) => name !== '') ?? '';
-      notes.push(`named processes, such as ${quoted(first)}, are numbered in order of appearance`);
-    }
-    if (afterInfo.count > 0) {
-      notes.push(
-        `${this.#describeReuse(afterInfo, 'after an info')}, although that operation may still take effect; it is treated as a new process`,
-      );
-    }
-    if (whileOpen.count > 0) {
-      notes.push(
-        `${this.#describeReuse(whileOpen, 'before its operation has completed')}; it is treated as a new process, and the operation stays indeterminate unless it completes`,
-      );
-    }
-    return notes;
+    return [...notes, ...processNotes(this.renumbering, (index) => this.#placeOf(index).line)];
   }
-
-  #describeReuse({ count, first }: { readonly count: number; readonly first: number }, when: string): string {
-    const { line } = this.#placeOf(first);
-    return count === 1
-      ? `a process is reused ${when} (line ${line})`
-      : `a process is reused ${when} (${count} times, first on line ${line})`;
-  }
-}
-
-/** The first read whose value is `[key nil]`, or `[key [nil nil]]` with versions. */
-function firstKeyedRead(history: History): number | undefined {
-  const { dictionary } = history.raw;
-  const nil = dictionary.intern(null);
-  return firstCall(history, 'read', (value) => {
-    const [first, second] = [dictionary.member(value, 0), dictionary.member(value, 1)];
-    if (first === NO_PAIR || first === nil) return false;
-    const isNilPair = dictionary.member(second, 0) === nil && dictionary.member(second, 1) === nil;
-    return second === nil || isNilPair;
-  });
-}
-
-/** The first invocation of `f` whose value, a dictionary number, is an array that may contain nil and satisfies `test`. */
-function firstCall(history: History, f: string, test: (value: number) => boolean): number | undefined {
-  const { value } = history.raw.columns;
-  return invocationsWhere(history, (kind) => kind.f === f && kind.argument === 'array').find((id) =>
-    test(value[id]!),
-  );
 }
