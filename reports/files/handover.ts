@@ -58,9 +58,11 @@ export function assertionParts(run: TestRun): readonly Part[] {
     ...(expected === undefined ? [] : [`Expected: ${expected}`]),
     ...(actual === undefined ? [] : [`Actual: ${actual}`]),
   ].map((line) => shortened(line.replaceAll(/\s+/g, ' '), maxValueLength));
-  const cited = citedActions(run, report)
+  const actions = citedActions(run, report);
+  const cited = actions
     .slice(0, maxLines)
     .map(({ index, name, story }) => `${momentText(run.history.time(index))}: ${name} ${story}`);
+  if (actions.length > maxLines) cited.push(`${plural(actions.length - maxLines, 'more action')} not shown.`);
   return [
     { title: 'Assertion', lines: assertion },
     { title: 'Actions with these IDs', lines: cited },

@@ -3,6 +3,7 @@ import type { Failure } from '../../../checkers/actions/steps.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { parseSearch } from '../../client/search.ts';
+import { assertionParts } from '../../files/handover.ts';
 import { markdownReport } from '../../files/markdown.ts';
 import { RunView } from '../../html/run-view.ts';
 import { propertiesSection } from '../../html/sections/properties-section.ts';
@@ -27,8 +28,9 @@ function fault(f: string, time: number): NewOp[] {
   ];
 }
 
-function runWith(failure: Partial<Failure>): TestRun {
+function runWith(failure: Partial<Failure>, moreCalls: NewOp[][] = []): TestRun {
   const ops = [
+    ...moreCalls,
     call('order', 9, 100, 200),
     call('order', 43, 500, 600),
     call('order', 45, 900, 1_100, 'info'),
@@ -103,4 +105,11 @@ it('summary.md has the failed assertion and its actions', () => {
   const [summary] = markdownReport.render({ ...run, verdict: { ...run.verdict, conclusion: 'violation' } });
   expect(summary?.content).toContain('- At shop.mjs:4: assert(isShipped)');
   expect(summary?.content).toContain('- 0.500 s: order 43 succeeded 400 ms before n1 was killed');
+});
+
+it('summary.md says how many of the actions it leaves out', () => {
+  const ids = Array.from({ length: 18 }, (_, i) => 100 + i);
+  const calls = ids.map((id) => call('order', id, 3_000 + id, 3_200 + id));
+  const [, cited] = assertionParts(runWith({ expected: '[]', actual: `[${ids.join(', ')}]` }, calls));
+  expect(cited?.lines.slice(15)).toEqual(['3 more actions not shown.']);
 });
