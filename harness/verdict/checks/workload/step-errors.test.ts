@@ -60,7 +60,8 @@ it.each([
   ['healthy final live!', 'held later'],
   ['healthy act? kill start final', 'may fail some calls'],
   ['healthy kill start healthy act= final', 'may fail some calls'],
-  ['healthy final live=', 'may fail some calls'],
+  ['healthy safe= kill start final', 'may fail some calls'],
+  ['healthy final live+ live=', 'may fail some calls'],
 ])('excuses the error in %s', async (script, reason) => {
   expect(sorted(await judge(script))).toMatchObject({
     result: { validity: 'valid' },
@@ -82,7 +83,7 @@ it.each([
   'healthy kill start healthy act? suite! final',
   'healthy act# final',
   'act+ act= final',
-  'healthy safe= kill start healthy final',
+  'healthy safe+ safe= kill start healthy final',
   'healthy act@n2+ act@n2+ act@n2+ act@n2+ act@n2+ final live@n2!',
 ])('does not excuse the error in %s', async (script) => {
   const { result, checklist, excused } = sorted(await judge(script));

@@ -63,16 +63,22 @@ function outageErrors(ops: readonly Op[], steps: readonly Step[], run: JudgedRun
   );
   const isLost = (op: Op): boolean => lostKinds.has(`${op.node} ${op.f} ${errorKind(op)}`);
   const firstFaultAt = Math.min(...faultSpans(run.timeline.history, run.plan.faults).map(({ from }) => from));
+  // A cluster that is still forming may serve one step before another.
+  const firstPasses = new Map(
+    ops
+      .filter(hasPassed)
+      .toReversed()
+      .map(({ f, node, index }) => [`${node} ${f}`, index]),
+  );
+  const isForbidden = ({ error, time, node, f, index }: Op): boolean =>
+    error?.code === assertedOutageCode &&
+    time < firstFaultAt &&
+    (firstPasses.get(`${node} ${f}`) ?? Infinity) < run.timeline.history.partner(index);
   const errors = ops.filter((op) => outageCodes.includes(op.error?.code ?? '') && !isLost(op));
   return steps.flatMap((step) =>
     errors
       .filter((op) => op.f === step.name && disturbanceOf(op) === undefined)
-      .map((op) =>
-        (op.error?.code === assertedOutageCode && op.time < firstFaultAt ? failedAssertion : outage)(
-          step,
-          op,
-        ),
-      ),
+      .map((op) => (isForbidden(op) ? failedAssertion(step, op) : outage(step, op))),
   );
 }
 
