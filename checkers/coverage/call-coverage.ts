@@ -122,7 +122,10 @@ export function overlapItems(
 }
 
 /** By function, how many operations were in flight while a fault was active. */
-function triedDuringFaults(history: History, spans: readonly FaultSpan[]): ReadonlyMap<string, number> {
+export function triedDuringFaults(
+  history: History,
+  spans: readonly FaultSpan[],
+): ReadonlyMap<string, number> {
   const tried = new Map<string, number>();
   const active = spans.toSorted((a, b) => a.appliedIndex - b.appliedIndex);
   let next = 0;

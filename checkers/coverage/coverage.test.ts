@@ -48,6 +48,24 @@ describe('coverage', () => {
     });
   });
 
+  it('is unknown when a workload without required functions ends before the first fault', async () => {
+    expect(await check([], [partition], read, cut, heal, read)).toMatchObject({
+      validity: 'unknown',
+      summary: 'no call was tried while a fault was active',
+    });
+    expect((await check([], [partition], read, cut, failedRead, heal, read)).validity).toBe('valid');
+  });
+
+  it('is unknown when the workload ends before the closing lap, whatever its final reads show', async () => {
+    const faults = [phase('main'), read, cut, read, phase('recovery'), heal];
+    const end = [fault('await-recovery', 'applied'), phase('final'), read];
+    expect(await check([], [partition], ...faults, ...end)).toMatchObject({
+      validity: 'unknown',
+      summary: 'the workload made no call after the last fault was healed',
+    });
+    expect((await check([], [partition], ...faults, read, ...end)).validity).toBe('valid');
+  });
+
   it('is unknown when the cluster never serves again', async () => {
     const again = [read, cut, read, heal];
     const dead = await check(['read'], [partition], ...again, ...again, failedRead);

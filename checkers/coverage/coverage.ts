@@ -13,7 +13,14 @@ import {
 import { keptUnsyncedData } from '../faults/fault-effects.ts';
 import { type FaultBandLike, type FaultSpan, faultCalls, faultSpans } from '../faults/fault-spans.ts';
 import { recoveryGoal } from '../faults/liveness.ts';
-import { callItem, countSuccesses, overlapItems, type Successes, servedIn } from './call-coverage.ts';
+import {
+  callItem,
+  countSuccesses,
+  overlapItems,
+  type Successes,
+  servedIn,
+  triedDuringFaults,
+} from './call-coverage.ts';
 import type { CoverageItem } from './coverage-item.ts';
 import { effectCounts, type FaultCoverage, faultCoverage } from './fault-coverage.ts';
 import type { NamedTarget } from './named-targets.ts';
@@ -68,9 +75,10 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
       const faults = faultCoverage(history, owedFaults(plan, spans), plan.targets);
       const ok = countSuccesses(history, spans);
       const faultCount = Object.values(effectCounts(faults)).reduce((sum, count) => sum + count, 0);
+      const isIdle = hasPeriods(plan) && spans.length > 0 && triedDuringFaults(history, spans).size === 0;
       const items = [
         ...faults.flatMap((fault) => fault.items),
-        ...(required.length === 0 ? [anyCallItem(ok)] : []),
+        ...(required.length === 0 ? [anyCallItem(ok, isIdle)] : []),
         ...required.map((f) => callItem(f, ok, spans.length === 0 ? [] : periodsOf(f, plan))),
         ...(hasPeriods(plan)
           ? [
@@ -80,7 +88,7 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
           : []),
       ];
       const isCovered = conclusionOf(items) === 'valid';
-      const causes = ok.size === 0 ? [anyCallItem(ok)] : rootCauses(items);
+      const causes = ok.size === 0 ? [anyCallItem(ok, isIdle)] : rootCauses(items);
       const missing = causes.map(({ detail }) => detail);
       const calls = faultCalls(history);
       const caveats = [
@@ -125,9 +133,12 @@ function listed({ lacks = [], ...item }: CoverageItem, stall: ChecklistItem | un
   return [stall?.status === 'violated' && isPartOfStall ? violated(item, item.detail) : item];
 }
 
-function anyCallItem(ok: Successes): CoverageItem {
-  if (ok.size > 0) return met(anyCall, 'an operation succeeded', servedIn([...ok.values()]));
-  return { ...notShown(anyCall, 'no operation succeeded'), lacks: [{ of: 'success' }] };
+/** `isIdle`: no call met a fault. */
+function anyCallItem(ok: Successes, isIdle: boolean): CoverageItem {
+  if (ok.size === 0) return { ...notShown(anyCall, 'no operation succeeded'), lacks: [{ of: 'success' }] };
+  if (isIdle)
+    return { ...notShown(anyCall, 'no call was tried while a fault was active'), lacks: [{ of: 'calls' }] };
+  return met(anyCall, 'an operation succeeded', servedIn([...ok.values()]));
 }
 
 /** The open items that do not follow from others. */

@@ -5,7 +5,7 @@ import { type FaultSpan, faultCalls } from '../faults/fault-spans.ts';
 import { awaitRecoveryCall, recoveryGoal } from '../faults/liveness.ts';
 import type { History } from '../history/history.ts';
 import { isClientCall, isSuccess } from './call-coverage.ts';
-import type { CoverageItem } from './coverage-item.ts';
+import { type CoverageItem, rangeOf } from './coverage-item.ts';
 import { longestWaits } from './longest-waits.ts';
 
 /** `count` is the number of faults that took effect. */
@@ -15,9 +15,8 @@ export function recoveryItem(
   count: number,
   progressCalls?: readonly string[],
 ): CoverageItem {
-  if (
-    faultCalls(history).some(({ f, outcome }) => f === awaitRecoveryCall && outcome.evidence.crashed === true)
-  )
+  const laps = faultCalls(history).filter(({ f }) => f === awaitRecoveryCall);
+  if (laps.some(({ outcome }) => outcome.evidence.crashed === true))
     return { ...notShown(recoveryGoal, 'writes stalled after a crash'), lacks: [{ of: 'recovery' }] };
   const evidence = {
     count,
@@ -28,6 +27,11 @@ export function recoveryItem(
   const served = met(recoveryGoal, 'the system served clients after the last fault', evidence);
   // Some faults, such as a snapshot, leave nothing to heal. A heal that fails is a harness failure.
   const healed = Math.max(...spans.map(({ appliedIndex, endIndex = appliedIndex }) => endIndex));
+  if (laps.length > 0 && hasEndedBy(history, healed))
+    return {
+      ...notShown(recoveryGoal, 'the workload made no call after the last fault was healed'),
+      lacks: [{ of: 'calls' }],
+    };
   let tried = 0;
   let hasLateReply = false;
   for (let index = 0; index < history.length; index++) {
@@ -38,4 +42,11 @@ export function recoveryItem(
   if (tried === 0 && hasLateReply) return served;
   const detail = `no operation ${tried === 0 ? 'was tried' : 'succeeded'} after the last fault was healed`;
   return { ...notShown(recoveryGoal, detail), lacks: [{ of: 'success' }] };
+}
+
+/** Whether no call began or ended between this index and the final phase, whose calls are often only reads. */
+function hasEndedBy(history: History, from: number): boolean {
+  const { to } = rangeOf(history, ['warm-up', 'main', 'recovery']);
+  for (let index = from; index < to; index++) if (!history.isNemesis(index)) return false;
+  return true;
 }

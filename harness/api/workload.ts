@@ -44,7 +44,7 @@ export interface Workload {
   readonly minClients?: number;
   /**
    * At least one of these functions must succeed after all faults are healed. An empty list turns the recovery check off.
-   * Default: the functions of `required`, or else of `calls`, or else of the system's object, other than `reads`.
+   * Default: the functions of `required`, or else of `calls`, or else of the system's object, other than `reads`; none if they include `acquire`.
    */
   readonly progressCalls?: readonly string[];
   /** If `checker` is an object: the name of the model that `faultline check` uses for the history. */

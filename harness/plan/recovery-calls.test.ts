@@ -7,7 +7,7 @@ const call = async () => 0;
 const system = storeSystem({
   name: 'scores',
   start: () => ['server'],
-  objects: { scores: { submit: call, best: call, read: call } },
+  objects: { scores: { submit: call, best: call, read: call }, lock: { acquire: call, release: call } },
 });
 
 function summaryOf(members: object) {
@@ -31,7 +31,7 @@ it.each([
   expect(summaryOf(members)).toMatchObject({ progressCalls, lapCalls, recoveryTimeoutMs: 60_000 });
 });
 
-it.each([{ progressCalls: [] }, { required: ['read'] }])(
+it.each([{ progressCalls: [] }, { required: ['read'] }, { object: 'lock' }])(
   'one with %j has no write to wait for',
   (members) => {
     expect(summaryOf(members)).not.toHaveProperty('recoveryTimeoutMs');

@@ -10,6 +10,8 @@ export function withRecoveryCalls(workload: Workload, system: System): Workload 
   const { progressCalls: declaredWrites, ...others } = workload;
   const { object = 'register', required, calls = servedObjects(system)[object] ?? [], reads } = workload;
   const lapCalls = required.length > 0 ? required : calls;
-  const writes = declaredWrites ?? lapCalls.filter((f) => !isRead({ f }, reads));
+  // As in the workload `lock`, a crashed holder may keep a lock forever.
+  const isLock = lapCalls.includes('acquire');
+  const writes = declaredWrites ?? (isLock ? [] : lapCalls.filter((f) => !isRead({ f }, reads)));
   return writes.length === 0 ? others : { lapCalls, ...others, progressCalls: writes };
 }

@@ -47,6 +47,8 @@ function adviceOn(lack: UnknownReason, { plan, repetition }: Checked): string | 
         : 'use a longer --final-timeout, or accept undelivered records with --allow unseen';
     case 'recovery':
       return 'check the node logs (nodes/ in the run directory); if the store needs more time, raise --recovery-timeout';
+    case 'calls':
+      return "let the workload's generator run until the test ends, or skip the recovery check with progressCalls: []";
     case 'deadline':
       return 'raise --final-timeout if the system needs more time; with --env sim, a missed deadline is a violation if the system serves';
     case 'files':
