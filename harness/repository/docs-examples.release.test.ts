@@ -76,7 +76,9 @@ it('programs and stores have the types of the package', async () => {
 });
 
 it('a register answers as its page says', async () => {
-  const cluster = execa('node', [bin, 'cluster', 'up', '--nodes', '1']);
+  // After SIGTERM it checks its history, which may take long on a busy machine.
+  const options = { cwd: directory, forceKillAfterDelay: false } as const;
+  const cluster = execa('node', [bin, 'cluster', 'up', '--nodes', '1', '--system', 'register'], options);
   let url = '';
   for await (const line of cluster) {
     url ||= /http:\S+/.exec(line)?.[0] ?? '';
