@@ -22,6 +22,13 @@ const written = (seconds: number) => at(seconds, done(2, 'write'));
 const unwritten = (seconds: number) => at(seconds, [invoke(2, 'write'), fail(2, 'write')]);
 const slowCall = (from: number, to: number) =>
   [at(from, [invoke(1, 'read')]), at(to, [ok(1, 'read')])].flat();
+const on = (node: string, ops: readonly ScriptedOp[]) => ops.map((op) => ({ ...op, node }));
+const finalReads = [
+  cut(0),
+  heal(0),
+  at(0, phase('final')),
+  ...['n1', 'n2', 'n3'].map((node) => on(node, served(0))),
+];
 
 it.each<[string, readonly (readonly ScriptedOp[])[], recovery: number, outage: number]>([
   [
@@ -85,6 +92,8 @@ it.each<[string, readonly (readonly ScriptedOp[])[], recovery: number, outage: n
     16,
   ],
   ['clients pause between two refusals', [cut(0), heal(1), served(1), refused(1, 31), served(32)], 1, 1],
+  ['one node of three leaves a final read unanswered', [...finalReads, on('n3', refused(1, 2, 3))], 0, 0],
+  ['most nodes do', [...finalReads, on('n3', refused(1, 2)), on('n2', refused(3))], 3, 3],
   [
     'the cluster is slow to start',
     [slowCall(0, 20), at(20, phase('warm-up')), served(20), cut(20), heal(20), served(21)],

@@ -1,7 +1,8 @@
 // For how long the clients of a run went without a successful operation, or without a successful write: at all, and after a heal. Pure.
 
-import type { FaultSpan } from '../faults/fault-spans.ts';
+import { type FaultSpan, phases } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
+import { nodesIn } from '../history/nodes.ts';
 import type { ItemEvidence } from '../item-evidence.ts';
 import { rangeOf } from './coverage-item.ts';
 
@@ -9,6 +10,13 @@ import { rangeOf } from './coverage-item.ts';
 interface Period {
   readonly from: number;
   readonly to: number;
+}
+
+interface Wait {
+  readonly from: number;
+  to: number;
+  /** The nodes that were called, if it began among the final reads. */
+  readonly finalNodes: Set<string | undefined> | undefined;
 }
 
 /** A shorter time without a call in flight is part of the load's pace. */
@@ -29,7 +37,10 @@ export function longestWaits(
     waitsForSuccess(history, () => true),
     waitsForSuccess(history, (f) => progressCalls.includes(f)),
   );
-  for (const { from, to } of waits) {
+  const nodeCount = nodesIn(history).length;
+  for (const { from, to, finalNodes } of waits) {
+    // Among the final reads, only the clients without a reply keep calling. A minority's silence is not the cluster's.
+    if (finalNodes !== undefined && 2 * finalNodes.size < nodeCount) continue;
     outage = Math.max(outage, to - from);
     if (to - from <= recovery) continue;
     for (const period of healed)
@@ -42,9 +53,16 @@ export function longestWaits(
  * The times after the set-up in which clients called and no operation succeeded. A pause of all clients, such as the quiet time,
  * is no outage. But clients slow down during one, so a pause interrupts a wait only if it is longer than that wait.
  */
-function* waitsForSuccess(history: History, isTimed: (f: string) => boolean): Generator<Period> {
+function* waitsForSuccess(history: History, isTimed: (f: string) => boolean): Generator<Wait> {
   const { from: start } = rangeOf(history, ['warm-up', 'main']);
-  let wait: { from: number; to: number } | undefined;
+  const { index: finalFrom = Infinity, endIndex: finalTo = 0 } =
+    phases(history).find(({ name }) => name === 'final') ?? {};
+  const waitFrom = (index: number): Wait => ({
+    from: history.time(index),
+    to: history.time(index),
+    finalNodes: index >= finalFrom && index < finalTo ? new Set() : undefined,
+  });
+  let wait: Wait | undefined;
   let inFlight = 0;
   for (let index = start; index < history.length; index++) {
     const isCall = history.type(index) === 'invoke';
@@ -55,12 +73,13 @@ function* waitsForSuccess(history: History, isTimed: (f: string) => boolean): Ge
       yield wait;
       wait = undefined;
     }
-    wait ??= { from: time, to: time };
+    wait ??= waitFrom(index);
     wait.to = time;
+    wait.finalNodes?.add(history.node(index));
     inFlight += isCall ? 1 : -1;
     if (history.type(index) !== 'ok') continue;
     yield wait;
-    wait = { from: time, to: time };
+    wait = waitFrom(index);
   }
   if (wait !== undefined) yield wait;
 }
