@@ -111,5 +111,5 @@ it('summary.md says how many of the actions it leaves out', () => {
   const ids = Array.from({ length: 18 }, (_, i) => 100 + i);
   const calls = ids.map((id) => call('order', id, 3_000 + id, 3_200 + id));
   const [, cited] = assertionParts(runWith({ expected: '[]', actual: `[${ids.join(', ')}]` }, calls));
-  expect(cited?.lines.slice(15)).toEqual(['3 more actions not shown.']);
+  expect(cited).toHaveProperty('lines.15', '3 more actions not shown.');
 });
