@@ -126,7 +126,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
   const trial = scenario === undefined ? drawn : scenarioTrial(drawn, scenario);
   // The system has these two.
   const { mutant: _mutant, snapshotEvery: _snapshotEvery, ...size } = trial;
-  const { seed, nemesis, events = [], eventPauseMs = 200, crash = 'kill', core, workload } = trial;
+  const { seed, nemesis, events = [], eventPauseMs = 200, crash = 'kill', workload } = trial;
   const reports = { ...(happened && { happened }), ...(step && { step }) };
   const profile = profileOf({ ...trial, nemesis: drawn.nemesis });
   const environment = simEnvironment({
@@ -186,9 +186,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     nodes: nodes.length,
     keys,
     begins() {
-      if (world === undefined || core === undefined) return;
-      left = breakMinority(world, world.stream.fork('core'), core, reports);
-      if (nemesis.includes('transfer')) handOverTo(left, world, reports);
+      if (world !== undefined) left = leaveMinority(trial, world, reports);
     },
     isCore: (thread) => !left.has(nodes[thread % nodes.length] ?? ''),
     failOver() {
@@ -201,6 +199,21 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     ...watched,
     plan: { ...plan, workload: { ...plan.workload, finalGenerator }, finalMs: lastPhaseMs },
   };
+}
+
+/** Returns the nodes that owe no reply in the last phase. */
+function leaveMinority(
+  { nemesis, core }: Trial,
+  world: World,
+  reports: Pick<FaultContext, 'happened' | 'step'>,
+): ReadonlySet<string> {
+  // A corrupted node may stop at any time. Breaking another would then leave no majority for the final reads.
+  if (nemesis.includes('corrupt'))
+    return new Set(world.machines.filter((machine) => machine.state() === 'dead').map(({ name }) => name));
+  if (core === undefined) return new Set();
+  const broken = breakMinority(world, world.stream.fork('core'), core, reports);
+  if (nemesis.includes('transfer')) handOverTo(broken, world, reports);
+  return broken;
 }
 
 function workloadOf(trial: Trial): TestConfig['workload'] {
