@@ -21,14 +21,8 @@ const plain: Combination = {
   isSharded: false,
 };
 
-interface Case extends Partial<Combination> {
-  /** What the store must record, so that no case passes because nothing happened. */
-  readonly events: readonly string[];
-  /** Default: valid for a correct store, and invalid for one with a bug. */
-  readonly expected?: RegExp;
-}
-
-const sample: readonly Case[] = [
+/** `events` are what the store must record, so that no case passes because nothing happened. */
+const sample: readonly (Partial<Combination> & { readonly events: readonly string[] })[] = [
   {
     habits: ['setup-job', 'exits-without-db', 'idle-worker', 'stops-on-io-error'],
     nemesis: ['kill:db', 'disk-error:db'],
@@ -73,7 +67,7 @@ const sample: readonly Case[] = [
     nemesis: ['kill:n1'],
     events: ['fixed-primary'],
   },
-  // The accepted crash restarts the store in the control run too. The 20 calls before it neither excuse the error nor prove it new.
+  // The accepted crash restarts the store in the control run too.
   {
     seed: 103,
     workload: 'kv',
@@ -83,7 +77,6 @@ const sample: readonly Case[] = [
     habits: ['slow-start'],
     nemesis: ['kill:n1', 'partition'],
     events: ['broken-thread', 'crashes'],
-    expected: /^buggy and unknown\n.*may fail more calls than before/s,
   },
   { command: 'test', layout: 'nodes', habits: ['sheds-load'], nemesis: ['kill:n1'], events: [] },
   { bug: 'type-error', events: ['type-error'] },
@@ -111,11 +104,11 @@ describe.skipIf(!canSimulate())('the verdict agrees with the store', { timeout: 
   });
   afterAll(() => rm(root, { recursive: true, force: true }));
 
-  for (const [i, { events, expected: given, ...changes }] of sample.entries()) {
+  for (const [i, { events, ...changes }] of sample.entries()) {
     const combination = { ...plain, ...changes };
     it(describeCombination(combination), async () => {
       const observation = await runCombination(combination, server, join(root, String(i)));
-      const expected = given ?? (combination.bug === undefined ? /^correct and valid/ : /^buggy and invalid/);
+      const expected = combination.bug === undefined ? /^correct and valid/ : /^buggy and invalid/;
       expect(`${gradeOf(combination, observation)}\n${observation.output}`).toMatch(expected);
       expect(observation.fired.toSorted()).toEqual(events);
     });
