@@ -75,10 +75,11 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
       const faults = faultCoverage(history, owedFaults(plan, spans), plan.targets);
       const ok = countSuccesses(history, spans);
       const faultCount = Object.values(effectCounts(faults)).reduce((sum, count) => sum + count, 0);
-      const isIdle = hasPeriods(plan) && spans.length > 0 && triedDuringFaults(history, spans).size === 0;
+      const hasMissedFaults =
+        hasPeriods(plan) && spans.length > 0 && triedDuringFaults(history, spans).size === 0;
       const items = [
         ...faults.flatMap((fault) => fault.items),
-        ...(required.length === 0 ? [anyCallItem(ok, isIdle)] : []),
+        ...(required.length === 0 ? [anyCallItem(ok, hasMissedFaults)] : []),
         ...required.map((f) => callItem(f, ok, spans.length === 0 ? [] : periodsOf(f, plan))),
         ...(hasPeriods(plan)
           ? [
@@ -88,7 +89,7 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
           : []),
       ];
       const isCovered = conclusionOf(items) === 'valid';
-      const causes = ok.size === 0 ? [anyCallItem(ok, isIdle)] : rootCauses(items);
+      const causes = ok.size === 0 ? [anyCallItem(ok, hasMissedFaults)] : rootCauses(items);
       const missing = causes.map(({ detail }) => detail);
       const calls = faultCalls(history);
       const caveats = [
@@ -133,10 +134,9 @@ function listed({ lacks = [], ...item }: CoverageItem, stall: ChecklistItem | un
   return [stall?.status === 'violated' && isPartOfStall ? violated(item, item.detail) : item];
 }
 
-/** `isIdle`: no call met a fault. */
-function anyCallItem(ok: Successes, isIdle: boolean): CoverageItem {
+function anyCallItem(ok: Successes, hasMissedFaults: boolean): CoverageItem {
   if (ok.size === 0) return { ...notShown(anyCall, 'no operation succeeded'), lacks: [{ of: 'success' }] };
-  if (isIdle)
+  if (hasMissedFaults)
     return { ...notShown(anyCall, 'no call was tried while a fault was active'), lacks: [{ of: 'calls' }] };
   return met(anyCall, 'an operation succeeded', servedIn([...ok.values()]));
 }

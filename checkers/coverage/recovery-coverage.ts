@@ -27,7 +27,7 @@ export function recoveryItem(
   const served = met(recoveryGoal, 'the system served clients after the last fault', evidence);
   // Some faults, such as a snapshot, leave nothing to heal. A heal that fails is a harness failure.
   const healed = Math.max(...spans.map(({ appliedIndex, endIndex = appliedIndex }) => endIndex));
-  if (laps.length > 0 && hasEndedBy(history, healed))
+  if (laps.length > 0 && hasNoCallsFrom(history, healed))
     return {
       ...notShown(recoveryGoal, 'the workload made no call after the last fault was healed'),
       lacks: [{ of: 'calls' }],
@@ -45,7 +45,7 @@ export function recoveryItem(
 }
 
 /** Whether no call began or ended between this index and the final phase, whose calls are often only reads. */
-function hasEndedBy(history: History, from: number): boolean {
+function hasNoCallsFrom(history: History, from: number): boolean {
   const { to } = rangeOf(history, ['warm-up', 'main', 'recovery']);
   for (let index = from; index < to; index++) if (!history.isNemesis(index)) return false;
   return true;

@@ -93,7 +93,7 @@ it.each([
 });
 
 it.each(['act= healthy final', 'healthy kill act= start act= healthy final'])(
-  'expects the failed assertion in %s',
+  'does not list an assertion that fails at the start or under a fault, as in %s',
   async (script) => {
     expect(sorted(await judge(script))).toMatchObject({ result: { validity: 'valid' }, excused: [] });
   },
