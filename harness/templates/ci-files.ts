@@ -91,8 +91,8 @@ const gitlabDocker = {
 export const allowNamespaces = 'sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0';
 
 /**
- * A run masks its nodes' logs when it ends, so those of one that was killed, as in a canceled job, are removed. upload-artifact also
- * fails if a file name has one of a few characters, and a store may give its files any name.
+ * Removes the node logs of killed runs, because secrets are masked only when a run ends. Then renames the files whose names
+ * upload-artifact rejects.
  */
 export function prepareUpload(directory: string): readonly string[] {
   const remove = `'[ ! -e run.json ] || [ -e results.json ] || rm -rf nodes'`;
