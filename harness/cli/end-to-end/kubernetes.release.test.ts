@@ -106,12 +106,13 @@ describe.skipIf(prefix === undefined)('a Kubernetes cluster', { timeout: 1_200_0
     const job = documented('Job')
       .replace('image: faultline', `image: ${cluster.images.faultline}`)
       .replaceAll(/\b8\b/g, '2')
-      .replace('--for 1h', '--for 20s')
+      // A time budget may end before every fault has taken effect.
+      .replace('--for 1h', '--seeds 1..16')
       .replace(/persistentVolumeClaim: .*/, `hostPath: { path: ${results} }`);
     await cluster.kubectl('apply --filename=-', job);
     const conditions = () =>
       cluster.kubectl('get job faultline-fuzz --output=jsonpath={.status.conditions[*].type}');
-    await expect.poll(conditions, { ...slowly, timeout: 300_000 }).toMatch(/Complete|Failed/);
+    await expect.poll(conditions, { ...slowly, timeout: 900_000 }).toMatch(/Complete|Failed/);
     const logs = await cluster.kubectl('logs --selector=job-name=faultline-fuzz --tail=20');
     expect(await conditions(), logs).toContain('Complete');
     expect(await readdir(join(results, 'report', 'fuzz', 'latest')), logs).toContain('report.html');
