@@ -93,7 +93,24 @@ it.each<[string, readonly (readonly ScriptedOp[])[], recovery: number, outage: n
   ],
   ['clients pause between two refusals', [cut(0), heal(1), served(1), refused(1, 31), served(32)], 1, 1],
   ['one node of three leaves a final read unanswered', [...finalReads, on('n3', refused(1, 2, 3))], 0, 0],
-  ['most nodes do', [...finalReads, on('n3', refused(1, 2)), on('n2', refused(3))], 3, 3],
+  [
+    'all final reads go to the leader, which leaves them unanswered',
+    [
+      ...['n1', 'n2', 'n3'].map((node) => on(node, served(0))),
+      cut(0),
+      heal(0),
+      at(0, phase('final')),
+      on('n1', [...served(0), ...refused(1, 2, 3)]),
+    ],
+    3,
+    3,
+  ],
+  [
+    'most nodes leave a final read unanswered',
+    [...finalReads, on('n3', refused(1, 2)), on('n2', refused(3))],
+    3,
+    3,
+  ],
   [
     'the cluster is slow to start',
     [slowCall(0, 20), at(20, phase('warm-up')), served(20), cut(20), heal(20), served(21)],

@@ -2,9 +2,8 @@
 
 import { type FaultSpan, phases } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
-import { nodesIn } from '../history/nodes.ts';
 import type { ItemEvidence } from '../item-evidence.ts';
-import { rangeOf } from './coverage-item.ts';
+import { type Range, rangeOf } from './coverage-item.ts';
 
 /** Nanoseconds since the start of the history. */
 interface Period {
@@ -37,7 +36,7 @@ export function longestWaits(
     waitsForSuccess(history, () => true),
     waitsForSuccess(history, (f) => progressCalls.includes(f)),
   );
-  const nodeCount = nodesIn(history).length;
+  const nodeCount = countFinalNodes(history);
   for (const { from, to, finalNodes } of waits) {
     // Among the final reads, only the clients without a reply keep calling. A minority's silence is not the cluster's.
     if (finalNodes !== undefined && 2 * finalNodes.size < nodeCount) continue;
@@ -49,18 +48,30 @@ export function longestWaits(
   return { longestMs: Math.ceil(recovery / 1e6), longestOutageMs: Math.ceil(outage / 1e6) };
 }
 
+/** The nodes that got final reads. Clients may send them all to the leader. */
+function countFinalNodes(history: History): number {
+  const { from, to } = finalRange(history);
+  const nodes = new Set<string | undefined>();
+  for (let index = from; index < to; index++) if (!history.isNemesis(index)) nodes.add(history.node(index));
+  return nodes.size;
+}
+
+function finalRange(history: History): Range {
+  const { index: from = 0, endIndex: to = 0 } = phases(history).find(({ name }) => name === 'final') ?? {};
+  return { from, to };
+}
+
 /**
  * The times after the set-up in which clients called and no operation succeeded. A pause of all clients, such as the quiet time,
  * is no outage. But clients slow down during one, so a pause interrupts a wait only if it is longer than that wait.
  */
 function* waitsForSuccess(history: History, isTimed: (f: string) => boolean): Generator<Wait> {
   const { from: start } = rangeOf(history, ['warm-up', 'main']);
-  const { index: finalFrom = Infinity, endIndex: finalTo = 0 } =
-    phases(history).find(({ name }) => name === 'final') ?? {};
+  const final = finalRange(history);
   const waitFrom = (index: number): Wait => ({
     from: history.time(index),
     to: history.time(index),
-    finalNodes: index >= finalFrom && index < finalTo ? new Set() : undefined,
+    finalNodes: index >= final.from && index < final.to ? new Set() : undefined,
   });
   let wait: Wait | undefined;
   let inFlight = 0;
