@@ -170,7 +170,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     // The warm-up is too short for a `cas` to find its value every time.
     summary: {
       ...planned.summary,
-      command: `faultline fuzz --seed ${trial.seed}`,
+      command: `faultline fuzz --seeds ${trial.seed}`,
       requiredOnlyAfter: ['cas'],
       ...defined({ mutant: injectedBug(trial) }),
     },
