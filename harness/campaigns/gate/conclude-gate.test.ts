@@ -147,7 +147,7 @@ describe('an expected violation', () => {
   it('of another kind comes with the entry that would accept it', () => {
     expect(checked(['stale-read', 'lost-element'], entry)).toMatchObject({
       note: 'the expected violation "ticket 123" does not cover lost-element',
-      entries: [{ ...entry, kind: 'lost-element' }],
+      entries: [{ ...entry, kind: 'lost-element', reason: 'known bug', until: '2026-05-31' }],
     });
   });
 });

@@ -79,7 +79,7 @@ describe('the configuration', () => {
     ).toBe(false);
     expect(acceptanceOf({ violations: [crash('a'), crash('b')] }, [entry], today)).toMatchObject({
       isAccepted: false,
-      entries: [{ ...entry, signature: 'crash: panic: b' }],
+      entries: [{ signature: 'crash: panic: b', reason: 'known bug', until: '2026-02-01' }],
     });
   });
 });

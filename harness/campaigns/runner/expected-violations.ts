@@ -32,6 +32,9 @@ export interface Selectable {
  */
 const oldValues: readonly string[] = ['stale-read', 'reads-backwards'];
 
+/** How long a suggested entry lasts. */
+const acceptedDays = 30;
+
 export function today(): string {
   return new Date().toISOString().slice(0, 10);
 }
@@ -72,7 +75,7 @@ export function acceptanceOf(
     return { isAccepted: false, note: `was accepted until ${past.until}: ${past.reason}` };
   const [entry] = current;
   if (entry === undefined) return { isAccepted: false };
-  const { reason, until, kind: _kind, signature, ...about } = entry;
+  const { reason, until: _until, kind: _kind, signature, ...about } = entry;
   const nameOf = (each: Violation) => (signature === undefined ? (each.shape ?? 'other') : signatureOf(each));
   const others = [...new Set(missing.map(nameOf))];
   return {
@@ -81,10 +84,15 @@ export function acceptanceOf(
     entries: others.map((name) => ({
       ...about,
       ...(signature === undefined ? { kind: name } : { signature: name }),
-      reason,
-      until,
+      ...suggestedTerms(day),
     })),
   };
+}
+
+/** The reason and the last day of an entry that a report offers for a violation found at this time. */
+export function suggestedTerms(foundAt: string): Pick<ExpectedViolation, 'reason' | 'until'> {
+  const end = new Date(Date.parse(foundAt) + acceptedDays * 86_400_000);
+  return { reason: 'known bug', until: end.toJSON()?.slice(0, 10) };
 }
 
 /** The signatures and kinds that these entries accept on this day. */

@@ -14,6 +14,7 @@ import { statusLooks } from '../../../../reports/html/status-list.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
+import { suggestedTerms } from '../../runner/expected-violations.ts';
 import { findingName } from '../../runner/finding-name.ts';
 import { causeBlocks } from '../../runner/found-causes.ts';
 import type { Campaign, CampaignFinding } from '../campaign.ts';
@@ -24,9 +25,6 @@ import { circumstancesOf, commonSettings } from './circumstances.ts';
 import { pictureOf, type RunDetails } from './finding-pictures.ts';
 
 export const acceptCommand = { kind: 'command', label: 'To accept it, add to expectedViolations' } as const;
-
-/** How long the suggested `expectedViolations` entry lasts. */
-const acceptedDays = 30;
 
 interface Place extends RunDetails {
   readonly campaign: Campaign;
@@ -154,6 +152,5 @@ function commandsFor(finding: CampaignFinding, { campaign: { plan }, directory, 
 /** The `expectedViolations` entry that accepts the finding for a month, under the settings that it needed. */
 function acceptingEntry(finding: CampaignFinding, { campaign }: Place): string {
   const settings = commonSettings(finding, campaign).join(',') || undefined;
-  const until = new Date(Date.parse(campaign.startedAt) + acceptedDays * 86_400_000).toJSON()?.slice(0, 10);
-  return JSON.stringify({ signature: finding.signature, settings, reason: 'known bug', until });
+  return JSON.stringify({ signature: finding.signature, settings, ...suggestedTerms(campaign.startedAt) });
 }
