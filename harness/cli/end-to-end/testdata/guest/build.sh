@@ -4,11 +4,17 @@
 #   build.sh DIRECTORY amd64|arm64
 #
 # Needs root, mmdebstrap, e2fsprogs, cpio, kmod, xz-utils and openssh-client. The packages come from FAULTLINE_DEBIAN_MIRROR, or
-# from the Debian mirror in this machine's apt sources.
+# from the Debian mirror in this machine's apt sources. Debian's Node.js is too old, so the guest gets a binary from an official release:
+# this machine's for amd64, and FAULTLINE_ARM64_NODE for arm64.
 set -euo pipefail
 guest=$(realpath -m "$1") architecture=$2
 root=$guest/root
 [ ! -e "$guest/architecture" ] || exit 0
+
+case $architecture in
+amd64) node=$(node -p process.execPath) ;;
+arm64) node=${FAULTLINE_ARM64_NODE:?set it to bin/node of a Node.js release for linux-arm64} ;;
+esac
 
 # bootstrap OPTION…: installs packages into $root.
 bootstrap() {
@@ -44,6 +50,7 @@ build_initramfs() {
 rm -rf "$root" "$guest"/{initramfs,disk.img,key,key.pub}
 mkdir -p "$guest/share"
 . "$(dirname "$0")/root-$architecture.sh"
+install -D "$node" "$root/usr/local/bin/node"
 
 echo guest >"$root/etc/hostname"
 printf '127.0.0.1 localhost guest\n::1 localhost\n' >"$root/etc/hosts"

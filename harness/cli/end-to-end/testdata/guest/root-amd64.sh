@@ -2,7 +2,7 @@
 # in the docker group and may use sudo. There is no C compiler.
 
 packages=linux-image-amd64,tiny-initramfs,busybox-static,kmod,systemd-sysv,udev,dbus,dbus-user-session,libpam-systemd
-packages+=,apparmor,nftables,iptables,iproute2,openssh-server,sudo,procps,ca-certificates,nodejs
+packages+=,apparmor,nftables,iptables,iproute2,openssh-server,sudo,procps,ca-certificates,libatomic1,libstdc++6
 packages+=,docker.io,docker-cli,docker-buildx,uidmap,rootlesskit,slirp4netns,podman,crun,catatonit,passt,netavark,aardvark-dns
 
 bootstrap --variant=minbase --include="$packages" \

@@ -2,7 +2,7 @@
 # binfmt handler. A shell script takes the place of systemd.
 
 packages=base-files,base-passwd,bash,dash,coreutils,findutils,grep,sed,mawk,tar,gzip,util-linux,mount,libc-bin,procps
-packages+=,linux-image-arm64,busybox-static,openssh-server,nodejs,gcc,libc6-dev,strace,libfaketime
+packages+=,linux-image-arm64,busybox-static,openssh-server,libatomic1,libstdc++6,gcc,libc6-dev,strace,libfaketime
 
 bootstrap --variant=extract --skip=check/qemu --include="$packages" \
   --setup-hook='for directory in bin sbin lib; do mkdir -p "$1/usr/$directory"; ln -s "usr/$directory" "$1/$directory"; done'
