@@ -83,6 +83,7 @@ it.each([
   'healthy kill start healthy act? suite! final',
   'healthy act# final',
   'act+ act= final',
+  'healthy act@n2+ act@n2+ act@n2+ act@n2+ act@n2+ safe@n2= kill start healthy final',
   'healthy safe+ safe= kill start healthy final',
   'healthy act@n2+ act@n2+ act@n2+ act@n2+ act@n2+ final live@n2!',
 ])('does not excuse the error in %s', async (script) => {

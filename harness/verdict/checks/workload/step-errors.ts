@@ -63,7 +63,7 @@ function outageErrors(ops: readonly Op[], steps: readonly Step[], run: JudgedRun
   );
   const isLost = (op: Op): boolean => lostKinds.has(`${op.node} ${op.f} ${errorKind(op)}`);
   const firstFaultAt = Math.min(...faultSpans(run.timeline.history, run.plan.faults).map(({ from }) => from));
-  // A cluster that is still forming may serve one step before another.
+  // A cluster that is still forming may serve one step before another. A step that never passes on a node has no such excuse.
   const firstPasses = new Map(
     ops
       .filter(hasPassed)
@@ -73,7 +73,7 @@ function outageErrors(ops: readonly Op[], steps: readonly Step[], run: JudgedRun
   const isForbidden = ({ error, time, node, f, index }: Op): boolean =>
     error?.code === assertedOutageCode &&
     time < firstFaultAt &&
-    (firstPasses.get(`${node} ${f}`) ?? Infinity) < run.timeline.history.partner(index);
+    (firstPasses.get(`${node} ${f}`) ?? -Infinity) < run.timeline.history.partner(index);
   const errors = ops.filter((op) => outageCodes.includes(op.error?.code ?? '') && !isLost(op));
   return steps.flatMap((step) =>
     errors
