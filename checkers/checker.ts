@@ -49,8 +49,10 @@ export type UnknownReason =
   | { readonly of: 'success' }
   /** Acknowledged records were never delivered, and no final polls waited for them. */
   | { readonly of: 'final-polls' }
-  /** The workload's generator ended before the faults, or before the closing lap. */
+  /** The workload's generator ended before the faults. */
   | { readonly of: 'calls' }
+  /** It ended before the closing lap. */
+  | { readonly of: 'closing-calls' }
   /** The cluster accepted no write after all faults were healed. */
   | { readonly of: 'recovery' }
   /** Something, such as a property, missed its deadline, which `deadlineExcuse` excused. */

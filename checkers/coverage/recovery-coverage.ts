@@ -30,7 +30,7 @@ export function recoveryItem(
   if (laps.length > 0 && hasNoCallsFrom(history, healed))
     return {
       ...notShown(recoveryGoal, 'the workload made no call after the last fault was healed'),
-      lacks: [{ of: 'calls' }],
+      lacks: [{ of: 'closing-calls' }],
     };
   let tried = 0;
   let hasLateReply = false;

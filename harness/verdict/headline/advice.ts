@@ -26,6 +26,8 @@ export function adviceFor(checked: Checked): readonly string[] {
   ];
 }
 
+const longerGenerator = "let the workload's generator run until the test ends";
+
 function adviceOn(lack: UnknownReason, { plan, repetition }: Checked): string | readonly string[] {
   switch (lack.of) {
     case 'time':
@@ -48,7 +50,9 @@ function adviceOn(lack: UnknownReason, { plan, repetition }: Checked): string | 
     case 'recovery':
       return 'check the node logs (nodes/ in the run directory); if the store needs more time, raise --recovery-timeout';
     case 'calls':
-      return "let the workload's generator run until the test ends, or skip the recovery check with progressCalls: []";
+      return longerGenerator;
+    case 'closing-calls':
+      return [longerGenerator, 'skip the recovery check with progressCalls: []'];
     case 'deadline':
       return 'raise --final-timeout if the system needs more time; with --env sim, a missed deadline is a violation if the system serves';
     case 'files':
