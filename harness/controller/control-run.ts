@@ -61,11 +61,7 @@ export async function takeControl(
     ? unfinishedControl
     : { ...controlOf(run), ...(listed.length > 0 && { listed }) };
   if (result.validity !== 'invalid') return control;
-  if (ofRun !== undefined) {
-    const copy = join(ofRun, controlDirectory);
-    await rm(copy, { recursive: true, force: true });
-    await copyDirectory(directory, copy);
-  }
+  if (ofRun !== undefined) await copyDirectory(directory, join(ofRun, controlDirectory));
   const wrongResults = wrongResultsOf(result, run);
   return {
     ...control,

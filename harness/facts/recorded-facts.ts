@@ -81,6 +81,8 @@ export interface BrokenCheck {
   readonly sentence: string;
 }
 
+type LapTallies = Readonly<Record<'closing' | 'late', Tally>>;
+
 /** What the same test showed at its end without faults. */
 export interface Control {
   /** The signatures of its late failures. */
@@ -88,7 +90,9 @@ export interface Control {
   /** Those that began some time after a crash. They are not among `failures`. */
   readonly afterCrash?: readonly string[];
   /** Its laps after the recovery timeout, before and after the quiet time. In place of laps that followed an exit, its calls before that. */
-  readonly calls?: { readonly closing: Tally; readonly late: Tally };
+  readonly calls?: LapTallies;
+  /** The laps that followed an exit. Empty where `calls` has the laps. */
+  readonly callsAfterExit?: LapTallies;
   /** By signature, the share of the writes that a node lacked. */
   readonly errorShares: Readonly<Record<string, number>>;
   /** By kind of call, its median in the laps after the recovery timeout. */

@@ -110,6 +110,7 @@ const planSchema = v.looseObject({
 });
 
 const listOf = <T>() => v.custom<readonly T[]>(Array.isArray);
+const lapTallies = v.object({ closing: listOf<ServiceCount>(), late: listOf<ServiceCount>() });
 
 const runSchema = v.object({
   format: v.literal(runFormat),
@@ -145,7 +146,8 @@ const runSchema = v.object({
     v.object({
       failures: v.array(v.string()),
       afterCrash: v.exactOptional(v.array(v.string())),
-      calls: v.exactOptional(v.object({ closing: listOf<ServiceCount>(), late: listOf<ServiceCount>() })),
+      calls: v.exactOptional(lapTallies),
+      callsAfterExit: v.exactOptional(lapTallies),
       wrongResults: v.exactOptional(listOf<BrokenCheck>()),
       listed: v.exactOptional(listOf<ExcusedEvent>()),
       errorShares: v.record(v.string(), v.number()),

@@ -14,7 +14,6 @@ import { Timeline } from './record/timeline.ts';
 
 export { wrongResultsOf } from './checks/control/control.ts';
 export { controlOf } from './checks/control/control-facts.ts';
-export { needsMoreCalls, poolControls } from './checks/control/more-calls.ts';
 export { raftFindingsOf } from './checks/raft/raft-findings.ts';
 export { withoutControl, withoutFaults } from './excuses/end-excuses.ts';
 export type { RunRecord } from './outcomes/check.ts';

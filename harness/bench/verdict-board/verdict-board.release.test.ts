@@ -21,8 +21,23 @@ const plain: Combination = {
   isSharded: false,
 };
 
-/** `events` are what the store must record, so that no case passes because nothing happened. */
-const sample: readonly (Partial<Combination> & { readonly events: readonly string[] })[] = [
+interface Case extends Partial<Combination> {
+  /** What the store must record, so that no case passes because nothing happened. */
+  readonly events: readonly string[];
+  /** For a bug that no run can tell from a correct store's habit. */
+  readonly expected?: RegExp;
+}
+
+const brokenThread = {
+  seed: 103,
+  workload: 'kv',
+  layout: 'nodes',
+  bug: 'broken-thread',
+  habits: ['slow-start'],
+  nemesis: ['kill:n1', 'partition'],
+} as const;
+
+const sample: readonly Case[] = [
   {
     habits: ['setup-job', 'exits-without-db', 'idle-worker', 'stops-on-io-error'],
     nemesis: ['kill:db', 'disk-error:db'],
@@ -67,16 +82,14 @@ const sample: readonly (Partial<Combination> & { readonly events: readonly strin
     nemesis: ['kill:n1'],
     events: ['fixed-primary'],
   },
-  // The accepted crash restarts the store in the control run too.
+  { ...brokenThread, events: ['broken-thread'] },
+  // The crash restarts the store in the control run too, before its first burst. A store that always rejects overlapping writes
+  // shows the same there.
   {
-    seed: 103,
-    workload: 'kv',
-    layout: 'nodes',
-    bug: 'broken-thread',
+    ...brokenThread,
     accepted: ['crashes'],
-    habits: ['slow-start'],
-    nemesis: ['kill:n1', 'partition'],
     events: ['broken-thread', 'crashes'],
+    expected: /^buggy and unknown\n.*only\s+after\s+a\s+node\s+exited/s,
   },
   { command: 'test', layout: 'nodes', habits: ['sheds-load'], nemesis: ['kill:n1'], events: [] },
   { bug: 'type-error', events: ['type-error'] },
@@ -104,12 +117,12 @@ describe.skipIf(!canSimulate())('the verdict agrees with the store', { timeout: 
   });
   afterAll(() => rm(root, { recursive: true, force: true }));
 
-  for (const [i, { events, ...changes }] of sample.entries()) {
+  for (const [i, { events, expected, ...changes }] of sample.entries()) {
     const combination = { ...plain, ...changes };
     it(describeCombination(combination), async () => {
       const observation = await runCombination(combination, server, join(root, String(i)));
-      const expected = combination.bug === undefined ? /^correct and valid/ : /^buggy and invalid/;
-      expect(`${gradeOf(combination, observation)}\n${observation.output}`).toMatch(expected);
+      const decided = combination.bug === undefined ? /^correct and valid/ : /^buggy and invalid/;
+      expect(`${gradeOf(combination, observation)}\n${observation.output}`).toMatch(expected ?? decided);
       expect(observation.fired.toSorted()).toEqual(events);
     });
   }

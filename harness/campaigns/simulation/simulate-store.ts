@@ -89,8 +89,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     onLine(`${controlRunLabel} …`);
     simulation.onActivity?.(() => controlRunLabel);
     const common = { directory, signal, ...(onSpawn && { onSpawn }), onLine: () => {} };
-    const { seed = plan.seed } = config;
-    return (await simulateOnce({ ...common, plan: { ...plan, seed, config }, out })).folder;
+    return (await simulateOnce({ ...common, plan: { ...plan, config }, out })).folder;
   });
   if (control === undefined) return ended;
   changeRun(folder, () => ({ control }));

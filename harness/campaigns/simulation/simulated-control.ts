@@ -12,7 +12,7 @@ import type { PlanSummary } from '../../facts/plan-summary.ts';
 import { type Control } from '../../facts/recorded-facts.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { readSavedExcused, readSavedRun, type SavedRun } from '../../run-directory/read-run.ts';
-import { type JudgedRun, judgedRun, needsMoreCalls, poolControls } from '../../verdict/check-run.ts';
+import { judgedRun } from '../../verdict/check-run.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';
 
 /** Simulates a test in a directory under `out`, and resolves to that directory. */
@@ -21,28 +21,15 @@ type Simulate = (config: SavedConfig, out: string) => Promise<string | undefined
 /** Idle time costs little here, so the control of a missed deadline waits for timers as slow as a five-minute batch job. */
 const minLongWaitMs = 600_000;
 const waitFactor = 5;
-const maxControlRuns = 5;
 
 /** Undefined if the run in `directory` needs no control run. */
 export async function simulateControl(directory: string, simulate: Simulate): Promise<Control | undefined> {
   if (!needsControl(await readSavedExcused(directory))) return undefined;
   const saved = await readSavedRun(directory);
   if (!adds(saved.plan, 'control-run')) return undefined;
-  const run = judgedRun(saved.plan, saved.history, saved, false);
-  const config = withoutFaults(saved, run);
-  let control = await simulateOne(config, directory, simulate);
-  for (let made = 1; made < maxControlRuns && needsMoreCalls(run, control); made++) {
-    // The same seed would only repeat the same calls.
-    const seed = (saved.plan.seed % 2 ** 32) + made;
-    control = poolControls(control, await simulateOne({ ...config, seed }, directory, simulate));
-  }
-  return control;
-}
-
-async function simulateOne(config: SavedConfig, directory: string, simulate: Simulate): Promise<Control> {
   const out = await mkdtemp(join(tmpdir(), 'faultline-control-'));
   try {
-    const folder = await simulate(config, out);
+    const folder = await simulate(withoutFaults(saved), out);
     if (folder === undefined) return unfinishedControl;
     const { result } = await readCheckedRun(folder, { isOwnRun: true });
     return await takeControl(folder, result, directory);
@@ -59,7 +46,8 @@ function loadOf({ concurrency, rate, opTimeoutMs }: PlanSummary): Partial<SavedC
   return { concurrency, rate, opTimeoutMs };
 }
 
-function withoutFaults({ plan, history }: SavedRun, run: JudgedRun): SavedConfig {
+function withoutFaults(saved: SavedRun): SavedConfig {
+  const { plan, history } = saved;
   const doubts = plan.checker?.checker === actions ? doubtsOf(history, plan.checker) : [];
   const waitsMs = doubts.flatMap(({ wait }) => wait?.unchangedMs ?? []);
   const { faults: _, faultCalls: __, ...config } = parseSavedConfig(plan.config);
@@ -67,7 +55,7 @@ function withoutFaults({ plan, history }: SavedRun, run: JudgedRun): SavedConfig
     ...config,
     ...(plan.scenario?.workload !== undefined && { ...loadOf(plan), workload: plan.scenario.workload }),
     ...(config.nodes === undefined && plan.roles === undefined && { nodes: plan.nodes }),
-    ...controlTiming(run),
+    ...controlTiming(judgedRun(plan, history, saved, false)),
     ...(waitsMs.length > 0 && { finalTimeoutMs: Math.max(minLongWaitMs, waitFactor * Math.max(...waitsMs)) }),
     nemesis: ['none'],
     failFast: false,

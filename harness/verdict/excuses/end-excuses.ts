@@ -33,7 +33,7 @@ const unclearControl = {
     what: 'What `without-faults` would excuse, answering every call with an error, and a missed deadline',
     nodes: 'Every node',
     howLong:
-      'If the control run has too few calls, or fails only after a crash. Also if it refuses every call too, ' +
+      'If the control run has too few calls, or fails only after an exit. Also if it refuses every call too, ' +
       'is even later, or if no node ever returned a write to another',
     why: 'A restart, a quota or a slow timer would have the same effect.',
   },

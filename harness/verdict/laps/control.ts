@@ -1,7 +1,7 @@
 // What the same test without faults shows about a failure at the end of a run.
 
 import type { Control } from '../../facts/recorded-facts.ts';
-import { shareOf, type Tally } from '../../facts/tally.ts';
+import { errorsIn, shareOf, type Tally } from '../../facts/tally.ts';
 import { quotaAdvice } from '../record/added-keys-advice.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
 import { sharesNoWrite } from '../record/shared-writes.ts';
@@ -24,6 +24,9 @@ const missing: ControlAnswer = {
   reason: 'no control run shows whether it also happens without faults',
 };
 const unclear = (reason: string): ControlAnswer => ({ answer: 'unclear', reason });
+const onlyAfterExit = unclear(
+  'the control run shows it only after a node exited, so nothing tells whether it needs a restart',
+);
 
 /** Undefined if the failure stands. */
 export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer | undefined {
@@ -35,15 +38,21 @@ export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer |
   if (isSymptom && isOwnControl) return sameUnlessUnreplicated(failure, run);
   if (control === undefined && !plan.isAttached) return kind === 'hang' ? undefined : missing;
   if (control === undefined || control.isPartial) return isSymptom ? missing : undefined;
-  if (rise !== undefined) return compareRise(rise, controlSample(failure, control));
-  if (control.afterCrash?.includes(signature))
-    return unclear(
-      'the control run shows it only after a crash, so nothing tells whether it needs a restart',
-    );
+  if (rise !== undefined) return askAboutRise(rise, failure, control);
+  if (control.afterCrash?.includes(signature)) return onlyAfterExit;
   if (kind === 'deadline') return compareWait(failure, control);
   if (!isInControl(failure, control)) return undefined;
   if (kind === 'outage') return mayBeQuota(run);
   return isSymptom ? sameUnlessUnreplicated(failure, run) : undefined;
+}
+
+/** The calls before an exit can excuse an error, but cannot convict: they met a younger system, and few of them came in bursts. */
+function askAboutRise(rise: Rise, failure: EndFailure, control: Control): ControlAnswer | undefined {
+  const undisturbed = compareRise(rise, controlSample(failure, control));
+  const afterExit = control.callsAfterExit?.[failure.isLate ? 'late' : 'closing'] ?? [];
+  if (afterExit.length === 0 || undisturbed?.answer === 'same') return undisturbed;
+  const answer = compareRise(rise, afterExit);
+  return answer !== undefined && errorsIn(afterExit).includes(rise.error) ? onlyAfterExit : answer;
 }
 
 export function controlSample({ isLate }: Pick<EndFailure, 'isLate'>, control: Control | undefined): Tally {

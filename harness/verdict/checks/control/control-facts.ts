@@ -35,10 +35,15 @@ export function controlOf(run: JudgedRun): Control {
   const shown = [...errorsBySignature]
     .filter(([, error]) => error === undefined || !beginsAtExit(error, calls, exits))
     .map(([signature]) => signature);
-  const closing = undisturbedSample(run, calls, false);
-  const late = undisturbedSample(run, calls, true);
+  const closing = samplesOf(run, calls, false);
+  const late = samplesOf(run, calls, true);
+  const tallies = (which: keyof Samples) => ({
+    closing: servedTallyOf(closing[which]),
+    late: servedTallyOf(late[which]),
+  });
   const common = {
-    calls: { closing: servedTallyOf(closing), late: servedTallyOf(late) },
+    calls: tallies('undisturbed'),
+    ...(closing.afterExit.length + late.afterExit.length > 0 && { callsAfterExit: tallies('afterExit') }),
     ...(spec && { waits: waitsOf(history, spec) }),
   };
   if (crashesOf(run).some(({ at }) => at !== undefined)) {
@@ -49,7 +54,7 @@ export function controlOf(run: JudgedRun): Control {
   const stale = all.flatMap(({ signature, kind, share }) => (kind === 'stale' ? [[signature, share]] : []));
   // Of several medians for one function, the slowest comes last, and stays.
   const medians = [closing, late]
-    .flatMap((each) => [...mediansOf(each).values()])
+    .flatMap((each) => [...mediansOf(each.undisturbed).values()])
     .sort((a, b) => a.ms - b.ms);
   return {
     failures: shown,
@@ -59,15 +64,23 @@ export function controlOf(run: JudgedRun): Control {
   };
 }
 
-/** The laps after the recovery timeout, or all calls before an exit that came sooner. */
-function undisturbedSample(run: JudgedRun, calls: readonly Ended[], isLate: boolean): readonly ReadCall[] {
+interface Samples {
+  /** The laps after the recovery timeout, or all calls before an exit that came sooner. */
+  readonly undisturbed: readonly ReadCall[];
+  /** Those laps, if an exit came sooner. */
+  readonly afterExit: readonly ReadCall[];
+}
+
+function samplesOf(run: JudgedRun, calls: readonly Ended[], isLate: boolean): Samples {
   const { plan, timeline } = run;
   const exitAt = timeline.firstServerExitAt;
   const lap = timeline.lastLaps.find((each) => each.isLate === isLate);
+  const laps = lap === undefined ? [] : comparedCalls(timeline.sampleStart(lap), lap, run).recent;
   if (lap !== undefined && timeline.history.time(lap.to) < exitAt)
-    return comparedCalls(timeline.sampleStart(lap), lap, run).recent;
+    return { undisturbed: laps, afterExit: [] };
   // The later calls only help to tell the kinds of errors apart.
-  return sinceFirstAnswers(countedCallsOf(calls, plan, timeline).filter(({ op }) => op.time < exitAt));
+  const beforeExit = countedCallsOf(calls, plan, timeline).filter(({ op }) => op.time < exitAt);
+  return { undisturbed: sinceFirstAnswers(beforeExit), afterExit: laps };
 }
 
 /** Whether a node exited between the first call with this kind of error and the success before it. An exit may be noticed a second late. */

@@ -29,10 +29,6 @@ export function wrongResultsOf(
     .flatMap(([check, part]) => (healthChecks.includes(check) ? [] : findViolations(part, check)))
     .map(({ counterexample: _proof, ...violation }) => violation)
     .filter(({ rule = '' }) => !late.includes(rule));
-  return distinctChecks(found);
-}
-
-export function distinctChecks(found: readonly BrokenCheck[]): readonly BrokenCheck[] {
   return [...Map.groupBy(found, nameOf).values()].flatMap((same) => same.slice(0, 1));
 }
 

@@ -43,6 +43,12 @@ const rising = (errors: number) => ({
 const withErrors = (errors: number, calls?: number) => ({
   control: { ...clean.control, calls: { closing: tally(errors, calls), late: [] } },
 });
+const exitsAfter = (errors: number, calls: number, laterErrors: number) => ({
+  control: {
+    ...withErrors(errors, calls).control,
+    callsAfterExit: { closing: tally(laterErrors), late: [] },
+  },
+});
 const stops = { control: { failures: ['"write" is no longer served'], errorShares: {} } };
 const refuses = { control: { failures: ['"write" is always refused: boom'], errorShares: {} } };
 const local = { environment: 'local' };
@@ -68,6 +74,16 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
   ['gets the error only rarely without faults', rising(200), withErrors(5), {}, 'violated'],
   ['gets a new error too rarely for a proof', rising(5), withErrors(0), {}, 'met', 'without-faults'],
   ['has a control run with few calls', rising(50), withErrors(0, 20), {}, 'not-shown', 'unclear-control'],
+  [
+    'gets the error before an exit in the control run',
+    rising(200),
+    exitsAfter(8, 20, 200),
+    {},
+    'met',
+    'without-faults',
+  ],
+  ['gets it only after that exit', rising(200), exitsAfter(0, 300, 200), {}, 'not-shown', 'unclear-control'],
+  ['gets it neither before nor after an early exit', rising(50), exitsAfter(0, 11, 0), {}, 'violated'],
   ['has no control run', { partial }, {}, {}, 'not-shown', 'no-control'],
   ['belongs to a running cluster', { partial }, {}, { isAttached: true }, 'not-shown', 'no-control'],
   ['fails in part in real time', { partial }, clean, local, 'violated'],
