@@ -91,8 +91,8 @@ export interface Control {
   readonly afterCrash?: readonly string[];
   /** Its laps after the recovery timeout, before and after the quiet time. In place of laps that followed an exit, its calls before that. */
   readonly calls?: LapTallies;
-  /** The laps that followed an exit. Empty where `calls` has the laps. */
-  readonly callsAfterExit?: LapTallies;
+  /** The laps that followed an exit, including the services that answered nothing. */
+  readonly callsAfterExit?: Partial<LapTallies>;
   /** By signature, the share of the writes that a node lacked. */
   readonly errorShares: Readonly<Record<string, number>>;
   /** By kind of call, its median in the laps after the recovery timeout. */

@@ -110,7 +110,6 @@ const planSchema = v.looseObject({
 });
 
 const listOf = <T>() => v.custom<readonly T[]>(Array.isArray);
-const lapTallies = v.object({ closing: listOf<ServiceCount>(), late: listOf<ServiceCount>() });
 
 const runSchema = v.object({
   format: v.literal(runFormat),
@@ -146,8 +145,8 @@ const runSchema = v.object({
     v.object({
       failures: v.array(v.string()),
       afterCrash: v.exactOptional(v.array(v.string())),
-      calls: v.exactOptional(lapTallies),
-      callsAfterExit: v.exactOptional(lapTallies),
+      calls: v.exactOptional(v.object({ closing: listOf<ServiceCount>(), late: listOf<ServiceCount>() })),
+      callsAfterExit: v.exactOptional(v.record(v.picklist(['closing', 'late']), listOf<ServiceCount>())),
       wrongResults: v.exactOptional(listOf<BrokenCheck>()),
       listed: v.exactOptional(listOf<ExcusedEvent>()),
       errorShares: v.record(v.string(), v.number()),

@@ -112,7 +112,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     isDown = isStall && isOverdue;
     if (isStall) return isDown ? notRecovered(cluster, evidence) : notYet;
 
-    if (sampledLaps < cluster.extraLaps && timeline.firstServerExitAt === Infinity) return notYet;
+    if (sampledLaps < cluster.extraLaps) return notYet;
     const recovered = { status: 'applied', evidence: { ...evidence, ms } } as const;
     if (hasRecovered(lap, run))
       return !isOverdue && awaitsCalls(lap, run) ? again('some calls were left out', 0) : recovered;

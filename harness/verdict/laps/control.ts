@@ -1,7 +1,7 @@
 // What the same test without faults shows about a failure at the end of a run.
 
 import type { Control } from '../../facts/recorded-facts.ts';
-import { errorsIn, shareOf, type Tally } from '../../facts/tally.ts';
+import { shareOf, type Tally } from '../../facts/tally.ts';
 import { quotaAdvice } from '../record/added-keys-advice.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
 import { sharesNoWrite } from '../record/shared-writes.ts';
@@ -49,10 +49,15 @@ export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer |
 /** The calls before an exit can excuse an error, but cannot convict: they met a younger system, and few of them came in bursts. */
 function askAboutRise(rise: Rise, failure: EndFailure, control: Control): ControlAnswer | undefined {
   const undisturbed = compareRise(rise, controlSample(failure, control));
-  const afterExit = control.callsAfterExit?.[failure.isLate ? 'late' : 'closing'] ?? [];
-  if (afterExit.length === 0 || undisturbed?.answer === 'same') return undisturbed;
-  const answer = compareRise(rise, afterExit);
-  return answer !== undefined && errorsIn(afterExit).includes(rise.error) ? onlyAfterExit : answer;
+  const afterExit = control.callsAfterExit?.[failure.isLate ? 'late' : 'closing'];
+  if (afterExit === undefined || undisturbed === same) return undisturbed;
+  // Even laps without any error may be unable to prove this one.
+  const atBest = compareRise(
+    rise,
+    afterExit.map((service) => ({ ...service, errors: {} })),
+  );
+  if (atBest !== undefined) return atBest;
+  return compareRise(rise, afterExit) === undefined ? undefined : onlyAfterExit;
 }
 
 export function controlSample({ isLate }: Pick<EndFailure, 'isLate'>, control: Control | undefined): Tally {

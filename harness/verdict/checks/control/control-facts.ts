@@ -2,9 +2,10 @@
 
 import { doubtsOf, waitsOf } from '../../../../checkers/actions/doubts.ts';
 import type { Op } from '../../../../checkers/history/operation.ts';
+import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { Control } from '../../../facts/recorded-facts.ts';
-import { servedTallyOf, sinceFirstAnswers } from '../../../facts/tally.ts';
+import { servedTallyOf, sinceFirstAnswers, type Tally, tallyOf } from '../../../facts/tally.ts';
 import { lostSignature } from '../../laps/lost-services.ts';
 import { comparedCalls } from '../../laps/pending.ts';
 import { countedCallsOf, type ReadCall } from '../../laps/read-laps.ts';
@@ -37,13 +38,10 @@ export function controlOf(run: JudgedRun): Control {
     .map(([signature]) => signature);
   const closing = samplesOf(run, calls, false);
   const late = samplesOf(run, calls, true);
-  const tallies = (which: keyof Samples) => ({
-    closing: servedTallyOf(closing[which]),
-    late: servedTallyOf(late[which]),
-  });
+  const afterExit = defined({ closing: closing.afterExit, late: late.afterExit });
   const common = {
-    calls: tallies('undisturbed'),
-    ...(closing.afterExit.length + late.afterExit.length > 0 && { callsAfterExit: tallies('afterExit') }),
+    calls: { closing: servedTallyOf(closing.undisturbed), late: servedTallyOf(late.undisturbed) },
+    ...(timeline.firstServerExitAt < Infinity && { callsAfterExit: afterExit }),
     ...(spec && { waits: waitsOf(history, spec) }),
   };
   if (crashesOf(run).some(({ at }) => at !== undefined)) {
@@ -68,7 +66,7 @@ interface Samples {
   /** The laps after the recovery timeout, or all calls before an exit that came sooner. */
   readonly undisturbed: readonly ReadCall[];
   /** Those laps, if an exit came sooner. */
-  readonly afterExit: readonly ReadCall[];
+  readonly afterExit?: Tally;
 }
 
 function samplesOf(run: JudgedRun, calls: readonly Ended[], isLate: boolean): Samples {
@@ -76,11 +74,13 @@ function samplesOf(run: JudgedRun, calls: readonly Ended[], isLate: boolean): Sa
   const exitAt = timeline.firstServerExitAt;
   const lap = timeline.lastLaps.find((each) => each.isLate === isLate);
   const laps = lap === undefined ? [] : comparedCalls(timeline.sampleStart(lap), lap, run).recent;
-  if (lap !== undefined && timeline.history.time(lap.to) < exitAt)
-    return { undisturbed: laps, afterExit: [] };
+  if (lap !== undefined && timeline.history.time(lap.to) < exitAt) return { undisturbed: laps };
   // The later calls only help to tell the kinds of errors apart.
   const beforeExit = countedCallsOf(calls, plan, timeline).filter(({ op }) => op.time < exitAt);
-  return { undisturbed: sinceFirstAnswers(beforeExit), afterExit: laps };
+  return {
+    undisturbed: sinceFirstAnswers(beforeExit),
+    ...(exitAt < Infinity && { afterExit: tallyOf(laps) }),
+  };
 }
 
 /** Whether a node exited between the first call with this kind of error and the success before it. An exit may be noticed a second late. */

@@ -46,7 +46,7 @@ const withErrors = (errors: number, calls?: number) => ({
 const exitsAfter = (errors: number, calls: number, laterErrors: number) => ({
   control: {
     ...withErrors(errors, calls).control,
-    callsAfterExit: { closing: tally(laterErrors), late: [] },
+    callsAfterExit: { closing: tally(laterErrors) },
   },
 });
 const stops = { control: { failures: ['"write" is no longer served'], errorShares: {} } };
@@ -84,6 +84,21 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
   ],
   ['gets it only after that exit', rising(200), exitsAfter(0, 300, 200), {}, 'not-shown', 'unclear-control'],
   ['gets it neither before nor after an early exit', rising(50), exitsAfter(0, 11, 0), {}, 'violated'],
+  [
+    'gets it too rarely for a proof by the calls before a late exit',
+    rising(18),
+    exitsAfter(0, 260, 0),
+    {},
+    'violated',
+  ],
+  [
+    'gets a rare error, also after an exit in the control run',
+    rising(5),
+    exitsAfter(0, 11, 4),
+    {},
+    'met',
+    'without-faults',
+  ],
   ['has no control run', { partial }, {}, {}, 'not-shown', 'no-control'],
   ['belongs to a running cluster', { partial }, {}, { isAttached: true }, 'not-shown', 'no-control'],
   ['fails in part in real time', { partial }, clean, local, 'violated'],
