@@ -253,7 +253,7 @@ describe('the workload actions', () => {
     const violations = violationsOf(run.result);
     const known = { signature: 'property: a', reason: 'known', until: '2100-01-01' };
     expect(acceptanceOf({ violations }, [known], '2030-01-01').entries).toEqual([
-      { ...known, signature: 'property: <b>' },
+      { signature: 'property: <b>', reason: 'known bug', until: '2030-01-31' },
     ]);
     expect(kindsOfRun(run)).toEqual(['property: a', 'property: <b>']);
     expect(violations.map((found) => reproduces({ shape: 'property: a' }, found))).toEqual([true, false]);
