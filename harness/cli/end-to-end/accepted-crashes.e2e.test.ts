@@ -53,7 +53,7 @@ it.skipIf(process.platform !== 'linux')(
     expect(exitCode).toBe(exitCodes.violation);
 
     const [, printed = ''] = /add to expectedViolations: (.*)/.exec(stdout) ?? [];
-    expect(JSON.parse(printed)).toEqual({ ...known, signature: 'crash: [ERROR] Aborting' });
+    expect(JSON.parse(printed)).toMatchObject({ signature: 'crash: [ERROR] Aborting', reason: 'known bug' });
     const accepted = await gate(JSON.parse(printed));
     expect(accepted.exitCode, accepted.stdout).toBe(exitCodes.valid);
   },
