@@ -1,4 +1,4 @@
-// The verdict's rules on the facts of simulated runs. The stores are in harness/cli/end-to-end/testdata/, where end-of-run.e2e.test.ts and
+// The verdict's rules on the facts of simulated runs. The stores are in harness/cli/end-to-end/testdata/, where end-of-run.release.test.ts and
 // node-lifecycle.e2e.test.ts check that a live run collects such facts.
 
 import { describe, expect, it } from 'vitest';
