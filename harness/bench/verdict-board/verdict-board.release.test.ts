@@ -24,7 +24,7 @@ const plain: Combination = {
 interface Case extends Partial<Combination> {
   /** What the store must record, so that no case passes because nothing happened. */
   readonly events: readonly string[];
-  /** For a bug that no run can tell from a correct store's habit. */
+  /** Default: valid for a correct store, and invalid for one with a bug. */
   readonly expected?: RegExp;
 }
 

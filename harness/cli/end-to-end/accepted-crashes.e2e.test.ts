@@ -53,7 +53,11 @@ it.skipIf(process.platform !== 'linux')(
     expect(exitCode).toBe(exitCodes.violation);
 
     const [, printed = ''] = /add to expectedViolations: (.*)/.exec(stdout) ?? [];
-    expect(JSON.parse(printed)).toMatchObject({ signature: 'crash: [ERROR] Aborting', reason: 'known bug' });
+    expect(JSON.parse(printed)).toEqual({
+      signature: 'crash: [ERROR] Aborting',
+      reason: 'known bug',
+      until: expect.stringMatching(/^20\d\d-\d\d-\d\d$/),
+    });
     const accepted = await gate(JSON.parse(printed));
     expect(accepted.exitCode, accepted.stdout).toBe(exitCodes.valid);
   },
