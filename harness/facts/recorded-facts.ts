@@ -87,7 +87,7 @@ type LapTallies = Readonly<Record<'closing' | 'late', Tally>>;
 export interface Control {
   /** The signatures of its late failures. */
   readonly failures: readonly string[];
-  /** Those that began some time after a crash. They are not among `failures`. */
+  /** Those that began some time after a crash, and slowness after any exit. They are not among `failures`. */
   readonly afterCrash?: readonly string[];
   /** Its laps after the recovery timeout, before and after the quiet time. In place of laps that followed an exit, its calls before that. */
   readonly calls?: LapTallies;

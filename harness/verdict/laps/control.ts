@@ -39,7 +39,7 @@ export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer |
   if (control === undefined && !plan.isAttached) return kind === 'hang' ? undefined : missing;
   if (control === undefined || control.isPartial) return isSymptom ? missing : undefined;
   if (rise !== undefined) return askAboutRise(rise, failure, control);
-  if (control.afterCrash?.includes(signature)) return onlyAfterExit;
+  if (control.afterCrash?.includes(signature) && !isInControl(failure, control)) return onlyAfterExit;
   if (kind === 'deadline') return compareWait(failure, control);
   if (!isInControl(failure, control)) return undefined;
   if (kind === 'outage') return mayBeQuota(run);

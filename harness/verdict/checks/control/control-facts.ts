@@ -44,10 +44,9 @@ export function controlOf(run: JudgedRun): Control {
     ...(timeline.firstServerExitAt < Infinity && { callsAfterExit: afterExit }),
     ...(spec && { waits: waitsOf(history, spec) }),
   };
-  if (crashesOf(run).some(({ at }) => at !== undefined)) {
-    const slow = all.filter(({ kind }) => kind === 'slow').map(({ signature }) => signature);
+  const slow = all.filter(({ kind }) => kind === 'slow').map(({ signature }) => signature);
+  if (crashesOf(run).some(({ at }) => at !== undefined))
     return { failures: [], afterCrash: [...shown, ...slow], errorShares: {}, ...common };
-  }
 
   const stale = all.flatMap(({ signature, kind, share }) => (kind === 'stale' ? [[signature, share]] : []));
   // Of several medians for one function, the slowest comes last, and stays.
@@ -56,6 +55,7 @@ export function controlOf(run: JudgedRun): Control {
     .sort((a, b) => a.ms - b.ms);
   return {
     failures: shown,
+    ...(timeline.firstServerExitAt < Infinity && { afterCrash: slow }),
     errorShares: Object.fromEntries(stale),
     slowMs: Object.fromEntries(medians.map(({ f, ms }) => [f, ms])),
     ...common,
