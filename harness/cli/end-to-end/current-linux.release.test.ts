@@ -36,9 +36,11 @@ const dockerRuns = [
     flags: `${smallCluster} --groups 2 --time-limit 12s --nemesis-interval 1s..3s`,
   },
   {
-    faults: 'pause,freeze,terminate,slow-cpu,power,disk-full,disk-read-only,crash-loop',
-    flags: `${image} --time-limit 40s --nemesis-interval 500ms..2s`,
+    faults: 'pause,freeze,terminate,slow-cpu,power,crash-loop',
+    flags: `${image} --time-limit 30s --nemesis-interval 500ms..2s`,
   },
+  // A disk fault counts only if it meets a write, so no other fault may keep the node from serving.
+  { faults: 'disk-full,disk-read-only', flags: `${image} --time-limit 16s --nemesis-interval 2s` },
 ];
 const imageFaults = 'kill,clock,upgrade';
 
