@@ -81,22 +81,22 @@ export interface BrokenCheck {
   readonly sentence: string;
 }
 
-type LapTallies = Readonly<Record<'closing' | 'late', Tally>>;
-
-/** What the same test showed at its end without faults. */
-export interface Control {
-  /** The signatures of its late failures. */
+/** What a control run showed, either before any exit or after one. */
+export interface ControlSample {
+  /** The signatures of the failures at its end. */
   readonly failures: readonly string[];
-  /** Those that began some time after a crash, and slowness after any exit. They are not among `failures`. */
-  readonly afterCrash?: readonly string[];
-  /** Its laps after the recovery timeout, before and after the quiet time. In place of laps that followed an exit, its calls before that. */
-  readonly calls?: LapTallies;
-  /** The laps that followed an exit, including the services that answered nothing. */
-  readonly callsAfterExit?: Partial<LapTallies>;
+  /** Its laps after the recovery timeout, before and after the quiet time. */
+  readonly calls?: Partial<Readonly<Record<'closing' | 'late', Tally>>>;
   /** By signature, the share of the writes that a node lacked. */
   readonly errorShares: Readonly<Record<string, number>>;
-  /** By kind of call, its median in the laps after the recovery timeout. */
+  /** By kind of call, its median in those laps. */
   readonly slowMs?: Readonly<Record<string, number>>;
+}
+
+/** What the same test showed at its end without faults. If a node exited, the calls before that stand in for the laps after it. */
+export interface Control extends ControlSample {
+  /** Present if a node exited. */
+  readonly afterExit?: ControlSample;
   /** By property, how long it took to hold. */
   readonly waits?: Readonly<Record<string, Wait>>;
   /** The reason for its verdict, if that was a violation. */

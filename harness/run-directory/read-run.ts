@@ -111,6 +111,13 @@ const planSchema = v.looseObject({
 
 const listOf = <T>() => v.custom<readonly T[]>(Array.isArray);
 
+const controlSampleSchema = v.object({
+  failures: v.array(v.string()),
+  calls: v.exactOptional(v.record(v.picklist(['closing', 'late']), listOf<ServiceCount>())),
+  errorShares: v.record(v.string(), v.number()),
+  slowMs: v.exactOptional(v.record(v.string(), v.number())),
+});
+
 const runSchema = v.object({
   format: v.literal(runFormat),
   plan: planSchema,
@@ -143,14 +150,10 @@ const runSchema = v.object({
   crashedNodes: v.exactOptional(v.array(v.string())),
   control: v.exactOptional(
     v.object({
-      failures: v.array(v.string()),
-      afterCrash: v.exactOptional(v.array(v.string())),
-      calls: v.exactOptional(v.object({ closing: listOf<ServiceCount>(), late: listOf<ServiceCount>() })),
-      callsAfterExit: v.exactOptional(v.record(v.picklist(['closing', 'late']), listOf<ServiceCount>())),
+      ...controlSampleSchema.entries,
+      afterExit: v.exactOptional(controlSampleSchema),
       wrongResults: v.exactOptional(listOf<BrokenCheck>()),
       listed: v.exactOptional(listOf<ExcusedEvent>()),
-      errorShares: v.record(v.string(), v.number()),
-      slowMs: v.exactOptional(v.record(v.string(), v.number())),
       waits: v.exactOptional(
         v.record(v.string(), v.object({ totalMs: v.number(), unchangedMs: v.number() })),
       ),

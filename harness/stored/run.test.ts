@@ -55,6 +55,15 @@ it('still says that a misspelled field was not checked', () => {
   ]);
 });
 
+it('keeps what a control run showed after a crash', () => {
+  const control = { failures: [], errorShares: {}, afterCrash: ['all calls fail: full'] };
+  expect(Object(migrated({ control })).control).toEqual({
+    failures: [],
+    errorShares: {},
+    afterExit: { failures: ['all calls fail: full'], errorShares: {} },
+  });
+});
+
 it('leaves out an exit that the system had announced', () => {
   const exits = [{ node: 'n1', plannedBecause: 'it rotates its keys' }, { node: 'n2' }];
   expect(Object(migrated({ exits })).exits).toEqual([{ node: 'n2' }]);

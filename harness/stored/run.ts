@@ -16,7 +16,7 @@ export function migrateRun(stored: unknown, results?: unknown): unknown {
     update(migrateFollowers(run), {
       verdict: withMigratedItems,
       notes: withoutGapNotes,
-      control: (control) => ifObject(control, (members) => update(members, { listed: migrateEvents })),
+      control: (control) => ifObject(control, migrateControl),
       recordedChecks: (checks) =>
         ifObject(checks, (all) => update(all, { liveness: withMigratedItems, nodes: withMigratedItems })),
     }),
@@ -68,6 +68,12 @@ function migrateFollowers(run: Members): Members {
       ...silent.map(({ node }) => ({ node, source: 'messages' })),
     ],
   };
+}
+
+/** Up to 0.10.0, only the failures were kept of what a control run showed after a crash. */
+function migrateControl({ afterCrash, ...control }: Members): Members {
+  const afterExit = afterCrash !== undefined && { afterExit: { failures: afterCrash, errorShares: {} } };
+  return update({ ...control, ...afterExit }, { listed: migrateEvents });
 }
 
 /** Up to 0.10.0, a failure during a disk fault was kept apart. */

@@ -58,6 +58,50 @@ require('node:http').createServer(({ url }, reply) => {
   setTimeout(() => reply.end(stored ?? 'null'), entries.length > 90 ? 250 : 0);
 }).listen(address.split(':')[1], address.split(':')[0]);`;
 
+/** Two nodes of a set, which fetch each other's values. The second exits after a second, and fetches none while `isBroken` is true. */
+const replica = (exitCode: number, isBroken: string) => `
+const { appendFileSync, readFileSync } = require('node:fs');
+const [address, path, peer, name] = process.argv.slice(1);
+appendFileSync(path, 'start;');
+const entries = readFileSync(path, 'utf8').split(';').slice(0, -1);
+const starts = entries.filter((entry) => entry === 'start').length;
+const values = new Set(entries.filter((entry) => entry !== 'start'));
+const isSecond = name.endsWith('2');
+if (isSecond && starts === 1) setTimeout(() => process.exit(${exitCode}), 1000);
+function add(value) {
+  if (!values.has(value)) appendFileSync(path, value + ';');
+  values.add(value);
+}
+setInterval(() => {
+  if (isSecond && ${isBroken}) return;
+  fetch('http://' + peer).then((reply) => reply.json()).then((all) => all.forEach(add), () => {});
+}, 500);
+require('node:http').createServer(({ url }, reply) => {
+  if (url !== '/') add(url.slice(1));
+  reply.end(JSON.stringify([...values]));
+}).listen(address.split(':')[1], address.split(':')[0]);`;
+
+const replicaAdapter = (source: string, restart: string) => `
+const call = (url, signal) => fetch(url, { signal }).then((reply) => reply.json());
+export default {
+  name: 'mine',
+  roles: {
+    app: {
+      count: 2,
+      restart: '${restart}',
+      start: ({ listen, data, peers, name }) =>
+        [process.execPath, '-e', ${JSON.stringify(source)}, listen.client, data + '/log', peers[0].client, name],
+    },
+  },
+  objects: {
+    set: {
+      add: async ({ url }, { key, value }, signal) => void (await call(url + '/' + key + '=' + value, signal)),
+      read: async ({ url }, { key }, signal) =>
+        (await call(url, signal)).filter((each) => each.startsWith(key + '=')).map((each) => Number(each.split('=')[1])),
+    },
+  },
+};`;
+
 describe.skipIf(!canSimulate())('a store that exits early, and', { timeout: 300_000 }, () => {
   let place: WarmWorkplace;
   beforeAll(async () => {
@@ -84,5 +128,19 @@ describe.skipIf(!canSimulate())('a store that exits early, and', { timeout: 300_
       'register --system ./adapter.mjs --nemesis kill --seed 1 --time-limit 16s --rate 20 --recovery-timeout 5s',
     );
     expect(stdout).toMatch(/^UNKNOWN: app stayed slow.*only after a node exited/m);
+  });
+
+  it.each([
+    ['has a replica that stays behind after a kill, did not catch up', 2, 'starts > 2', 'violated'],
+    ['has a replica that stays behind once it is full, is not accused', 2, 'values.size > 60', 'not-shown'],
+    ['has a replica that stays behind after its clean exit, does not pass', 0, 'starts > 1', 'not-shown'],
+  ])('%s', async (_, exitCode, isBroken, status) => {
+    await place.writeAdapter(replicaAdapter(replica(exitCode, isBroken), 'always'));
+    const { stdout } = await place.simulate(
+      'set --system ./adapter.mjs --allow stale --nemesis kill:all --seed 1 --time-limit 12s --rate 20 --final-timeout 2s --continue-after ["crashes"] --json',
+    );
+    expect(JSON.parse(stdout).checklist).toContainEqual(
+      expect.objectContaining({ status, detail: expect.stringContaining('app-2 did not catch up') }),
+    );
   });
 });

@@ -19,7 +19,8 @@ export const withoutFaults = {
       'Errors after the quiet time, a call that keeps failing in part or stays slow, an action that is always ' +
       'refused, a property that one node never answers, and a node that lacks writes',
     nodes: 'Every node',
-    howLong: 'If the run had no faults, or is not clearly worse than its control run before any crash',
+    howLong:
+      'If the run had no fault and no exit, or is not clearly worse than its control run before any exit',
     why: 'Sessions expire, caches are stale, and a system slows down as its data grows.',
   },
   endFailure: ifControlIs('same'),

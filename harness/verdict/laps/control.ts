@@ -1,6 +1,6 @@
 // What the same test without faults shows about a failure at the end of a run.
 
-import type { Control } from '../../facts/recorded-facts.ts';
+import type { Control, ControlSample } from '../../facts/recorded-facts.ts';
 import { shareOf, type Tally } from '../../facts/tally.ts';
 import { quotaAdvice } from '../record/added-keys-advice.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
@@ -28,40 +28,53 @@ const onlyAfterExit = unclear(
   'the control run shows it only after a node exited, so nothing tells whether it needs a restart',
 );
 
+/** A control run can excuse only these. It can make the other failures unknown. */
+const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind === 'stale' || kind === 'slow';
+
 /** Undefined if the failure stands. */
 export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer | undefined {
-  const { kind, signature, rise } = failure;
   const { control, plan, timeline } = run;
-  // A control run can excuse only these. It can make the others unknown.
-  const isSymptom = kind === 'errors' || kind === 'stale' || kind === 'slow';
-  const isOwnControl = !(rise === undefined ? timeline.hasFaults : timeline.isDisturbed);
-  if (isSymptom && isOwnControl) return sameUnlessUnreplicated(failure, run);
-  if (control === undefined && !plan.isAttached) return kind === 'hang' ? undefined : missing;
-  if (control === undefined || control.isPartial) return isSymptom ? missing : undefined;
-  if (rise !== undefined) return askAboutRise(rise, failure, control);
-  if (control.afterCrash?.includes(signature) && !isInControl(failure, control)) return onlyAfterExit;
-  if (kind === 'deadline') return compareWait(failure, control);
-  if (!isInControl(failure, control)) return undefined;
-  if (kind === 'outage') return mayBeQuota(run);
-  return isSymptom ? sameUnlessUnreplicated(failure, run) : undefined;
+  // Such a run is its own control run.
+  if (isSymptom(failure) && !timeline.isDisturbed) return sameUnlessUnreplicated(failure, run);
+  if (control === undefined && !plan.isAttached) return failure.kind === 'hang' ? undefined : missing;
+  if (control === undefined || control.isPartial) return isSymptom(failure) ? missing : undefined;
+  if (failure.kind === 'deadline') return compareWait(failure, control);
+  return compareAroundExit(failure, control, run);
 }
 
-/** The calls before an exit can excuse an error, but cannot convict: they met a younger system, and few of them came in bursts. */
-function askAboutRise(rise: Rise, failure: EndFailure, control: Control): ControlAnswer | undefined {
-  const undisturbed = compareRise(rise, controlSample(failure, control));
-  const afterExit = control.callsAfterExit?.[failure.isLate ? 'late' : 'closing'];
+/**
+ * What came before an exit can excuse a failure, but cannot convict: the system was younger, and few calls came in bursts.
+ * What came after it can convict, but cannot excuse: the restart may have caused the failure, as a fault would.
+ */
+function compareAroundExit(failure: EndFailure, control: Control, run: JudgedRun): ControlAnswer | undefined {
+  const undisturbed = compare(failure, control, run);
+  const { afterExit } = control;
   if (afterExit === undefined || undisturbed === same) return undisturbed;
-  // Even laps without any error may be unable to prove this one.
-  const atBest = compareRise(
-    rise,
-    afterExit.map((service) => ({ ...service, errors: {} })),
-  );
-  if (atBest !== undefined) return atBest;
-  return compareRise(rise, afterExit) === undefined ? undefined : onlyAfterExit;
+  if (failure.rise !== undefined) {
+    const laps = afterExit.calls?.[lapsOf(failure)];
+    // The exit came after these laps.
+    if (laps === undefined) return undisturbed;
+    // Even laps without any error may be unable to prove this one.
+    const atBest = compareRise(
+      failure.rise,
+      laps.map((service) => ({ ...service, errors: {} })),
+    );
+    if (atBest !== undefined) return atBest;
+  }
+  return compare(failure, afterExit, run) === undefined ? undefined : onlyAfterExit;
 }
 
-export function controlSample({ isLate }: Pick<EndFailure, 'isLate'>, control: Control | undefined): Tally {
-  return control?.calls?.[isLate ? 'late' : 'closing'] ?? [];
+function compare(failure: EndFailure, sample: ControlSample, run: JudgedRun): ControlAnswer | undefined {
+  if (failure.rise !== undefined) return compareRise(failure.rise, comparedLaps(failure, sample));
+  if (!isInSample(failure, sample)) return undefined;
+  if (failure.kind === 'outage') return mayBeQuota(run);
+  return isSymptom(failure) ? sameUnlessUnreplicated(failure, run) : undefined;
+}
+
+const lapsOf = ({ isLate }: Pick<EndFailure, 'isLate'>) => (isLate ? 'late' : 'closing');
+
+export function comparedLaps(failure: Pick<EndFailure, 'isLate'>, sample: ControlSample | undefined): Tally {
+  return sample?.calls?.[lapsOf(failure)] ?? [];
 }
 
 /** Undefined if the error is clearly more frequent than in `baseline`, which is a control run's sample. */
@@ -74,14 +87,14 @@ export function compareRise({ error, sample }: Rise, baseline: Tally): ControlAn
     : { answer: 'same', reason: 'it is too rare to show that the faults caused it' };
 }
 
-function isInControl({ signature, share = 1, slowdown }: EndFailure, control: Control): boolean {
+function isInSample({ signature, share = 1, slowdown }: EndFailure, sample: ControlSample): boolean {
   if (slowdown !== undefined) {
-    const controlMs = control.slowMs?.[slowdown.f];
+    const controlMs = sample.slowMs?.[slowdown.f];
     return controlMs !== undefined && !isFarSlower(slowdown.ms, controlMs);
   }
-  const controlShare = control.errorShares[signature];
+  const controlShare = sample.errorShares[signature];
   return (
-    control.failures.includes(signature) || (controlShare !== undefined && !isFarMore(share, controlShare))
+    sample.failures.includes(signature) || (controlShare !== undefined && !isFarMore(share, controlShare))
   );
 }
 

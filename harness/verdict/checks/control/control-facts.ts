@@ -1,11 +1,12 @@
 // What a control run has shown. An exit disturbs a system as a fault does, so nothing that follows one shows how it does without faults.
 
 import { doubtsOf, waitsOf } from '../../../../checkers/actions/doubts.ts';
+import type { ActionsChecker } from '../../../../checkers/actions/steps.ts';
 import type { Op } from '../../../../checkers/history/operation.ts';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import type { Control } from '../../../facts/recorded-facts.ts';
-import { servedTallyOf, sinceFirstAnswers, type Tally, tallyOf } from '../../../facts/tally.ts';
+import type { Control, ControlSample } from '../../../facts/recorded-facts.ts';
+import { servedTallyOf, sinceFirstAnswers, tallyOf } from '../../../facts/tally.ts';
 import { lostSignature } from '../../laps/lost-services.ts';
 import { comparedCalls } from '../../laps/pending.ts';
 import { countedCallsOf, type ReadCall } from '../../laps/read-laps.ts';
@@ -18,69 +19,78 @@ import { failuresAtEnd } from '../recovery/end-failures.ts';
 import type { Failure } from '../recovery/failure.ts';
 
 export function controlOf(run: JudgedRun): Control {
-  const { plan, exits, timeline } = run;
-  const { history } = timeline;
+  const { plan, timeline } = run;
   const spec = plan.checker?.checker === 'actions' ? plan.checker : undefined;
-  const calls = callsBetween(history, plan, 0, Infinity);
+  const waits = spec && { waits: waitsOf(timeline.history, spec) };
+  const calls = callsBetween(timeline.history, plan, 0, Infinity);
+  const failures = failuresOf(run, calls, spec);
+  const exitAt = Math.min(timeline.firstServerExitAt, ...crashesOf(run).map(({ at = Infinity }) => at));
+  const [closing, late] = [splitAtExit(run, calls, false, exitAt), splitAtExit(run, calls, true, exitAt)];
+  const undisturbed = {
+    calls: { closing: servedTallyOf(closing.before), late: servedTallyOf(late.before) },
+    slowMs: slowestMedians([closing.before, late.before]),
+  };
+  if (exitAt === Infinity) return { ...failures, ...undisturbed, ...waits };
+
+  const afterExit = {
+    ...failures,
+    calls: defined({
+      closing: closing.after && tallyOf(closing.after),
+      late: late.after && tallyOf(late.after),
+    }),
+    slowMs: slowestMedians([closing.after ?? [], late.after ?? []]),
+  };
+  return { failures: [], errorShares: {}, ...undisturbed, afterExit, ...waits };
+}
+
+/** Leaves out a failure that begins right at an exit, since that shows that a restart causes it. */
+function failuresOf(
+  run: JudgedRun,
+  calls: readonly Ended[],
+  spec: ActionsChecker | undefined,
+): Pick<ControlSample, 'failures' | 'errorShares'> {
   const { all, lost } = failuresAtEnd(run);
   // An action may be refused in several ways, such as one for each item that has sold out, and any of them may come last.
   const refusals = calls
     .filter((op) => isRefusal(op) && lost.some(({ f, refusal }) => f === op.f && refusal !== undefined))
     .map((op) => ({ signature: lostSignature({ f: op.f, refusal: errorKind(op) }), error: errorKind(op) }));
   const failures: readonly Pick<Failure, 'signature' | 'error'>[] = [
-    ...(spec ? doubtsOf(history, spec) : []).filter(({ kind }) => kind !== 'deadline'),
+    ...(spec ? doubtsOf(run.timeline.history, spec) : []).filter(({ kind }) => kind !== 'deadline'),
     ...all.filter(({ kind, rise }) => (kind === 'errors' || kind === 'outage') && rise === undefined),
     ...refusals,
   ];
   const errorsBySignature = new Map(failures.map(({ signature, error }) => [signature, error]));
-  const shown = [...errorsBySignature]
-    .filter(([, error]) => error === undefined || !beginsAtExit(error, calls, exits))
-    .map(([signature]) => signature);
-  const closing = samplesOf(run, calls, false);
-  const late = samplesOf(run, calls, true);
-  const afterExit = defined({ closing: closing.afterExit, late: late.afterExit });
-  const common = {
-    calls: { closing: servedTallyOf(closing.undisturbed), late: servedTallyOf(late.undisturbed) },
-    ...(timeline.firstServerExitAt < Infinity && { callsAfterExit: afterExit }),
-    ...(spec && { waits: waitsOf(history, spec) }),
-  };
-  const slow = all.filter(({ kind }) => kind === 'slow').map(({ signature }) => signature);
-  if (crashesOf(run).some(({ at }) => at !== undefined))
-    return { failures: [], afterCrash: [...shown, ...slow], errorShares: {}, ...common };
-
   const stale = all.flatMap(({ signature, kind, share }) => (kind === 'stale' ? [[signature, share]] : []));
-  // Of several medians for one function, the slowest comes last, and stays.
-  const medians = [closing, late]
-    .flatMap((each) => [...mediansOf(each.undisturbed).values()])
-    .sort((a, b) => a.ms - b.ms);
   return {
-    failures: shown,
-    ...(timeline.firstServerExitAt < Infinity && { afterCrash: slow }),
+    failures: [...errorsBySignature]
+      .filter(([, error]) => error === undefined || !beginsAtExit(error, calls, run.exits))
+      .map(([signature]) => signature),
     errorShares: Object.fromEntries(stale),
-    slowMs: Object.fromEntries(medians.map(({ f, ms }) => [f, ms])),
-    ...common,
   };
 }
 
-interface Samples {
+interface SplitCalls {
   /** The laps after the recovery timeout, or all calls before an exit that came sooner. */
-  readonly undisturbed: readonly ReadCall[];
+  readonly before: readonly ReadCall[];
   /** Those laps, if an exit came sooner. */
-  readonly afterExit?: Tally;
+  readonly after?: readonly ReadCall[];
 }
 
-function samplesOf(run: JudgedRun, calls: readonly Ended[], isLate: boolean): Samples {
+function splitAtExit(run: JudgedRun, calls: readonly Ended[], isLate: boolean, exitAt: number): SplitCalls {
   const { plan, timeline } = run;
-  const exitAt = timeline.firstServerExitAt;
   const lap = timeline.lastLaps.find((each) => each.isLate === isLate);
   const laps = lap === undefined ? [] : comparedCalls(timeline.sampleStart(lap), lap, run).recent;
-  if (lap !== undefined && timeline.history.time(lap.to) < exitAt) return { undisturbed: laps };
+  if (lap !== undefined && timeline.history.time(lap.to) < exitAt) return { before: laps };
   // The later calls only help to tell the kinds of errors apart.
   const beforeExit = countedCallsOf(calls, plan, timeline).filter(({ op }) => op.time < exitAt);
-  return {
-    undisturbed: sinceFirstAnswers(beforeExit),
-    ...(exitAt < Infinity && { afterExit: tallyOf(laps) }),
-  };
+  return { before: sinceFirstAnswers(beforeExit), after: laps };
+}
+
+/** By function, its highest median in any of the samples. */
+function slowestMedians(samples: readonly (readonly ReadCall[])[]): Record<string, number> {
+  const medians = samples.flatMap((calls) => [...mediansOf(calls).values()]);
+  // Of several medians for one function, the last stays.
+  return Object.fromEntries(medians.toSorted((a, b) => a.ms - b.ms).map(({ f, ms }) => [f, ms]));
 }
 
 /** Whether a node exited between the first call with this kind of error and the success before it. An exit may be noticed a second late. */

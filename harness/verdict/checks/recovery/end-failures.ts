@@ -6,7 +6,7 @@ import { plural } from '../../../../checkers/plural.ts';
 import type { ActivityScope } from '../../../../checkers/raft/activity.ts';
 import { clientNodes } from '../../../core/roles.ts';
 import { refusingNodes } from '../../../facts/refusals.ts';
-import { controlSample } from '../../laps/control.ts';
+import { comparedLaps } from '../../laps/control.ts';
 import { suspectErrors } from '../../laps/errors.ts';
 import { type Loss, lostSignature } from '../../laps/lost-services.ts';
 import { pendingAtEnd, stalledWrite } from '../../laps/pending.ts';
@@ -45,7 +45,7 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
 function wasChance(loss: Loss, { control }: JudgedRun): boolean {
   const { rise } = loss;
   return (
-    rise?.isClear === false && !suspectErrors(rise.sample, controlSample(loss, control)).includes(rise.error)
+    rise?.isClear === false && !suspectErrors(rise.sample, comparedLaps(loss, control)).includes(rise.error)
   );
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
-import type { JudgedPlan, RecordedFacts } from '../../../facts/recorded-facts.ts';
+import type { Control, JudgedPlan, RecordedFacts } from '../../../facts/recorded-facts.ts';
 import { faultBands } from '../../../nemesis/registry.ts';
 import { sorted } from '../../outcomes/outcome.fixture.ts';
 import { judgedRun } from '../../record/judged-run.ts';
@@ -46,11 +46,14 @@ const withErrors = (errors: number, calls?: number) => ({
 const exitsAfter = (errors: number, calls: number, laterErrors: number) => ({
   control: {
     ...withErrors(errors, calls).control,
-    callsAfterExit: { closing: tally(laterErrors) },
+    afterExit: { ...clean.control, calls: { closing: tally(laterErrors) } },
   },
 });
 const stops = { control: { failures: ['"write" is no longer served'], errorShares: {} } };
 const refuses = { control: { failures: ['"write" is always refused: boom'], errorShares: {} } };
+const onlyAfterExit = ({ control }: { control: Control }, before = clean) => ({
+  control: { ...before.control, afterExit: control },
+});
 const local = { environment: 'local' };
 
 it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
@@ -113,11 +116,19 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
   ['never answers again, even without faults', { error: undefined }, stops, {}, 'violated'],
   ['refuses an action only after a fault', { refusal: 'boom' }, clean, {}, 'violated'],
   ['refuses an action without faults too', { refusal: 'boom' }, refuses, {}, 'met', 'without-faults'],
+  [
+    'refuses it after an exit in the control run',
+    { refusal: 'boom' },
+    onlyAfterExit(refuses),
+    {},
+    'not-shown',
+    'unclear-control',
+  ],
   ['refuses it for another reason without faults', { refusal: 'locked' }, refuses, {}, 'violated'],
   [
     'stops in the quiet time, as it does after a crash in the control run',
     { isLate: true },
-    { control: { ...clean.control, afterCrash: stops.control.failures } },
+    onlyAfterExit(stops),
     {},
     'not-shown',
     'unclear-control',
@@ -137,6 +148,14 @@ const followerStays = { control: { failures: [], errorShares: { 'a node lacks co
 it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
   ['after a fault', clean, {}, 'violated'],
   ['without faults too', followerStays, {}, 'met', 'without-faults'],
+  [
+    'as it does after an exit in the control run',
+    onlyAfterExit(followerStays),
+    {},
+    'not-shown',
+    'unclear-control',
+  ],
+  ['as it does not after such an exit', onlyAfterExit(clean), {}, 'violated'],
   ['in real time', clean, local, 'not-shown', 'real-time'],
 ])('a follower that stays behind %s', (_, facts, more, status, excuse) => {
   const seen: RecordedFacts = {
@@ -192,6 +211,21 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   ['on a running cluster', {}, { ...local, isAttached: true }, 'not-shown', 'no-control'],
   ['without faults too', withSlowControl(2_000), {}, 'met', 'without-faults'],
   ['and far slower than without faults', withSlowControl(200), {}, 'violated'],
+  [
+    'as it is before an exit in the control run',
+    onlyAfterExit(clean, withSlowControl(2_000)),
+    {},
+    'met',
+    'without-faults',
+  ],
+  [
+    'as it is only after that exit',
+    onlyAfterExit(withSlowControl(2_000), withSlowControl(3)),
+    {},
+    'not-shown',
+    'unclear-control',
+  ],
+  ['and far slower than after that exit', onlyAfterExit(withSlowControl(200)), {}, 'violated'],
 ])('a node that stays slow %s', (_, facts, more, status, excuse) => {
   const history = History.of(nemesis('kill', 'applied'));
   const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
