@@ -37,3 +37,10 @@ it.each([{ progressCalls: [] }, { required: ['read'] }, { object: 'lock' }])(
     expect(summaryOf(members)).not.toHaveProperty('recoveryTimeoutMs');
   },
 );
+
+it.each([
+  ['submit', "expected an array such as ['write']"],
+  [['sumbit'], 'name none of its functions, which are: submit, best, read'],
+])('one with the progressCalls %j is refused', (progressCalls, message) => {
+  expect(() => summaryOf({ progressCalls })).toThrow(message);
+});
