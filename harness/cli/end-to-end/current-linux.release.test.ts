@@ -88,7 +88,7 @@ describeGuest('on current Linux', () => {
       `faultline test register --nemesis all ${smallCluster} --time-limit 15s --nemesis-interval 4s`,
     );
     expect(exitCode, all).toBe(exitCodes.valid);
-    expect(all).toContain('faults: partition, pause, kill, clock');
+    expect(all).toContain('· partition, pause, kill, clock ·');
   });
 
   it.each(dockerRuns)('the Docker job passes with $faults', async ({ faults, flags }) => {
