@@ -95,8 +95,8 @@ export interface ControlSample {
 
 /** What the same test showed at its end without faults. If a node exited, the calls before that stand in for the laps after it. */
 export interface Control extends ControlSample {
-  /** Present if a node exited. */
-  readonly afterExit?: ControlSample;
+  /** Present if an exit disturbed it. `node` is the first that exited. */
+  readonly afterExit?: ControlSample & { readonly node?: NodeName };
   /** By property, how long it took to hold. */
   readonly waits?: Readonly<Record<string, Wait>>;
   /** The reason for its verdict, if that was a violation. */

@@ -151,7 +151,9 @@ const runSchema = v.object({
   control: v.exactOptional(
     v.object({
       ...controlSampleSchema.entries,
-      afterExit: v.exactOptional(controlSampleSchema),
+      afterExit: v.exactOptional(
+        v.object({ ...controlSampleSchema.entries, node: v.exactOptional(v.string()) }),
+      ),
       wrongResults: v.exactOptional(listOf<BrokenCheck>()),
       listed: v.exactOptional(listOf<ExcusedEvent>()),
       waits: v.exactOptional(

@@ -89,7 +89,7 @@ const sample: readonly Case[] = [
     ...brokenThread,
     accepted: ['crashes'],
     events: ['broken-thread', 'crashes'],
-    expected: /^buggy and unknown\n.*only\s+after\s+a\s+node\s+exited/s,
+    expected: /^buggy and unknown\n.*a\s+restart\s+may\s+be\s+the\s+cause/s,
   },
   { command: 'test', layout: 'nodes', habits: ['sheds-load'], nemesis: ['kill:n1'], events: [] },
   { bug: 'type-error', events: ['type-error'] },

@@ -127,7 +127,7 @@ describe.skipIf(!canSimulate())('a store that exits early, and', { timeout: 300_
     const { stdout } = await place.simulate(
       'register --system ./adapter.mjs --nemesis kill --seed 1 --time-limit 16s --rate 20 --recovery-timeout 5s',
     );
-    expect(stdout).toMatch(/^UNKNOWN: app stayed slow.*only after a node exited/m);
+    expect(stdout).toMatch(/^UNKNOWN: app stayed slow.*but app exited in it/m);
   });
 
   it.each([

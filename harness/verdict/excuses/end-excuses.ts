@@ -20,7 +20,7 @@ export const withoutFaults = {
       'refused, a property that one node never answers, and a node that lacks writes',
     nodes: 'Every node',
     howLong:
-      'If the run had no fault and no exit, or is not clearly worse than its control run before any exit',
+      'If the run had no fault and no exit, or is not clearly worse than its control run, also before any exit there',
     why: 'Sessions expire, caches are stale, and a system slows down as its data grows.',
   },
   endFailure: ifControlIs('same'),
@@ -34,7 +34,7 @@ const unclearControl = {
     what: 'What `without-faults` would excuse, answering every call with an error, and a missed deadline',
     nodes: 'Every node',
     howLong:
-      'If the control run has too few calls, or fails only after an exit. Also if it refuses every call too, ' +
+      'If the control run has too few calls, or fails after an exit. Also if it refuses every call too, ' +
       'is even later, or if no node ever returned a write to another',
     why: 'A restart, a quota or a slow timer would have the same effect.',
   },

@@ -3,6 +3,7 @@
 import type { Control, ControlSample } from '../../facts/recorded-facts.ts';
 import { shareOf, type Tally } from '../../facts/tally.ts';
 import { quotaAdvice } from '../record/added-keys-advice.ts';
+import { firstDisturbingExit } from '../record/disturbing-exit.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
 import { sharesNoWrite } from '../record/shared-writes.ts';
 import { isFarMore } from '../record/stale-replicas.ts';
@@ -24,9 +25,10 @@ const missing: ControlAnswer = {
   reason: 'no control run shows whether it also happens without faults',
 };
 const unclear = (reason: string): ControlAnswer => ({ answer: 'unclear', reason });
-const onlyAfterExit = unclear(
-  'the control run shows it only after a node exited, so nothing tells whether it needs a restart',
-);
+const onlyAfterExit = (node = 'a node'): ControlAnswer =>
+  unclear(
+    `the control run ends the same way, but ${node} exited in it, so a restart may be the cause; keep ${node} from exiting`,
+  );
 
 /** A control run can excuse only these. It can make the other failures unknown. */
 const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind === 'stale' || kind === 'slow';
@@ -34,8 +36,8 @@ const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind =
 /** Undefined if the failure stands. */
 export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer | undefined {
   const { control, plan, timeline } = run;
-  // Such a run is its own control run.
-  if (isSymptom(failure) && !timeline.isDisturbed) return sameUnlessUnreplicated(failure, run);
+  const isOwnControl = !timeline.hasFaults && firstDisturbingExit(run) === undefined;
+  if (isSymptom(failure) && isOwnControl) return sameUnlessUnreplicated(failure, run);
   if (control === undefined && !plan.isAttached) return failure.kind === 'hang' ? undefined : missing;
   if (control === undefined || control.isPartial) return isSymptom(failure) ? missing : undefined;
   if (failure.kind === 'deadline') return compareWait(failure, control);
@@ -43,25 +45,23 @@ export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer |
 }
 
 /**
- * What came before an exit can excuse a failure, but cannot convict: the system was younger, and few calls came in bursts.
- * What came after it can convict, but cannot excuse: the restart may have caused the failure, as a fault would.
+ * A failure stands if the control run's end lacks it. If that end followed an exit, it excuses nothing by itself, because the restart
+ * may have caused the failure as a fault would. The calls before the exit must then show it too.
  */
 function compareAroundExit(failure: EndFailure, control: Control, run: JudgedRun): ControlAnswer | undefined {
-  const undisturbed = compare(failure, control, run);
+  const { rise, slowdown } = failure;
   const { afterExit } = control;
-  if (afterExit === undefined || undisturbed === same) return undisturbed;
-  if (failure.rise !== undefined) {
-    const laps = afterExit.calls?.[lapsOf(failure)];
-    // The exit came after these laps.
-    if (laps === undefined) return undisturbed;
-    // Even laps without any error may be unable to prove this one.
-    const atBest = compareRise(
-      failure.rise,
-      laps.map((service) => ({ ...service, errors: {} })),
-    );
-    if (atBest !== undefined) return atBest;
-  }
-  return compare(failure, afterExit, run) === undefined ? undefined : onlyAfterExit;
+  const undisturbed = compare(failure, control, run);
+  const laps = afterExit?.calls?.[lapsOf(failure)];
+  if (afterExit === undefined || (rise !== undefined && laps === undefined)) return undisturbed;
+
+  const isUnmeasured = slowdown !== undefined && afterExit.slowMs?.[slowdown.f] === undefined;
+  if (isUnmeasured) return missing;
+  if (compare(failure, afterExit, run) === undefined) return undefined;
+  if (undisturbed === same) return same;
+  // Even laps without any error may be unable to prove this one.
+  const flawless = (laps ?? []).map((service) => ({ ...service, errors: {} }));
+  return (rise && compareRise(rise, flawless)) ?? onlyAfterExit(afterExit.node);
 }
 
 function compare(failure: EndFailure, sample: ControlSample, run: JudgedRun): ControlAnswer | undefined {

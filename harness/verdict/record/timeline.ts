@@ -82,11 +82,6 @@ export class Timeline {
     return this.#exits.some(({ at = -Infinity }) => at > this.#timeAt(this.healIndex));
   }
 
-  /** The end of a job restarts nothing. */
-  get firstServerExitAt(): number {
-    return this.#exits.find(({ at, mayBeJob }) => at !== undefined && !mayBeJob)?.at ?? Infinity;
-  }
-
   #isProgress(index: number): boolean {
     return this.history.type(index) === 'ok' && !!this.#plan.progressCalls?.includes(this.history.f(index));
   }
@@ -158,9 +153,9 @@ export class Timeline {
     );
   }
 
-  /** An exit disturbs a system as a fault does. */
+  /** Whether anything happened after which errors may rise. The end of a job restarts nothing. */
   get isDisturbed(): boolean {
-    return this.hasFaults || this.firstServerExitAt < Infinity;
+    return this.hasFaults || this.#exits.some(({ at, mayBeJob }) => at !== undefined && !mayBeJob);
   }
 
   /** The node that led after the last heal, if more than the traffic shows that. */

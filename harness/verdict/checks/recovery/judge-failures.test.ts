@@ -85,6 +85,7 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
     'met',
     'without-faults',
   ],
+  ['gets it only before that exit', rising(200), exitsAfter(8, 20, 0), {}, 'violated'],
   ['gets it only after that exit', rising(200), exitsAfter(0, 300, 200), {}, 'not-shown', 'unclear-control'],
   ['gets it neither before nor after an early exit', rising(50), exitsAfter(0, 11, 0), {}, 'violated'],
   [
@@ -212,8 +213,8 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
   ['without faults too', withSlowControl(2_000), {}, 'met', 'without-faults'],
   ['and far slower than without faults', withSlowControl(200), {}, 'violated'],
   [
-    'as it is before an exit in the control run',
-    onlyAfterExit(clean, withSlowControl(2_000)),
+    'as it is before and after an exit in the control run',
+    onlyAfterExit(withSlowControl(2_000), withSlowControl(2_000)),
     {},
     'met',
     'without-faults',
@@ -225,6 +226,13 @@ it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>(
     'not-shown',
     'unclear-control',
   ],
+  [
+    'as it is only before that exit',
+    onlyAfterExit(withSlowControl(5), withSlowControl(2_000)),
+    {},
+    'violated',
+  ],
+  ['if nothing was answered after that exit', onlyAfterExit(clean), {}, 'not-shown', 'no-control'],
   ['and far slower than after that exit', onlyAfterExit(withSlowControl(200)), {}, 'violated'],
 ])('a node that stays slow %s', (_, facts, more, status, excuse) => {
   const history = History.of(nemesis('kill', 'applied'));
