@@ -1,4 +1,4 @@
-// A store whose accepted crash comes so early that the control run has hardly any calls before it, and one that exits cleanly.
+// Stores whose control run has an exit: an accepted crash, or a clean exit that a restart policy follows.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
@@ -58,6 +58,52 @@ require('node:http').createServer(({ url }, reply) => {
   setTimeout(() => reply.end(stored ?? 'null'), entries.length > 90 ? 250 : 0);
 }).listen(address.split(':')[1], address.split(':')[0]);`;
 
+/** Its first process fails its last calls, and exits without an error. After any restart, every seventh call fails. */
+const draining = `
+const { appendFileSync, existsSync, readFileSync } = require('node:fs');
+const [address, path] = process.argv.slice(1);
+const isFirst = !existsSync(path);
+let [calls, isDraining] = [0, false];
+if (isFirst) setTimeout(() => (isDraining = true), 8500);
+if (isFirst) setTimeout(() => process.exit(0), 9000);
+appendFileSync(path, '');
+const values = new Map(readFileSync(path, 'utf8').split(';').map((entry) => entry.split('=')));
+require('node:http').createServer(({ url }, reply) => {
+  if (isFirst ? isDraining : ++calls % 7 === 0) return reply.writeHead(500).end();
+  const [key, value] = url.split('=');
+  if (value !== undefined) {
+    appendFileSync(path, url + ';');
+    values.set(key, value);
+  }
+  reply.end(values.get(key) ?? 'null');
+}).listen(address.split(':')[1], address.split(':')[0]);`;
+
+/** Its session expires after 30 idle seconds, which is in the quiet time. So is the exit of its worker. */
+const sessionAdapter = `
+const app = \`
+let [usedAt, hasExpired] = [Date.now(), false];
+require('node:http').createServer(({ url }, reply) => {
+  if (url === '/cart') [usedAt, hasExpired] = [Date.now(), hasExpired || Date.now() - usedAt > 30_000];
+  reply.end(url === '/cart' && hasExpired ? 'expired' : 'ok');
+}).listen(process.argv[1].split(':')[1], process.argv[1].split(':')[0]);\`;
+const call = (url, signal) => fetch(url, { signal }).then((reply) => reply.text());
+export default {
+  name: 'mine',
+  clients: 'app',
+  roles: {
+    app: { start: ({ listen }) => [process.execPath, '-e', app, listen.client] },
+    worker: { restart: 'always', start: () => [process.execPath, '-e', 'setTimeout(() => {}, 60_000)'] },
+  },
+  definite: ['expired'],
+  actions: {
+    async cart({ url }, _, signal) {
+      if ((await call(url + '/cart', signal)) === 'expired') throw new Error('expired');
+    },
+    browse: ({ url }, _, signal) => call(url, signal),
+  },
+  eventually: { 'it answers': ({ url }, _, signal) => call(url, signal) },
+};`;
+
 /** Two nodes of a set, which fetch each other's values. The second exits after a second, and fetches none while `isBroken` is true. */
 const replica = (exitCode: number, isBroken: string) => `
 const { appendFileSync, readFileSync } = require('node:fs');
@@ -102,7 +148,7 @@ export default {
   },
 };`;
 
-describe.skipIf(!canSimulate())('a store that exits early, and', { timeout: 300_000 }, () => {
+describe.skipIf(!canSimulate())('a store that exits by itself, and', { timeout: 300_000 }, () => {
   let place: WarmWorkplace;
   beforeAll(async () => {
     place = await warmWorkplace();
@@ -128,6 +174,22 @@ describe.skipIf(!canSimulate())('a store that exits early, and', { timeout: 300_
       'register --system ./adapter.mjs --nemesis kill --seed 1 --time-limit 16s --rate 20 --recovery-timeout 5s',
     );
     expect(stdout).toMatch(/^UNKNOWN: app stayed slow.*but app exited in it/m);
+  });
+
+  it('fails calls after any restart, is not excused by the errors of its shutdown', async () => {
+    await place.writeAdapter(adapter(`roles: { app: { count: 1, restart: 'always', ${start(draining)} } }`));
+    const { stdout } = await place.simulate(
+      'register --system ./adapter.mjs --nemesis kill --seed 1 --time-limit 12s --rate 20 --recovery-timeout 5s',
+    );
+    expect(stdout).toMatch(/^UNKNOWN: .*HTTP 500.*but app exited in it/m);
+  });
+
+  it('lets a session expire meanwhile, is not accused', async () => {
+    await place.writeAdapter(sessionAdapter);
+    const { stdout } = await place.simulate(
+      'actions --system ./adapter.mjs --nemesis pause:app --seed 1 --time-limit 12s --rate 20 --recovery-timeout 5s',
+    );
+    expect(stdout).toMatch(/^UNKNOWN: .*expired.*but worker exited in it/m);
   });
 
   it.each([

@@ -3,7 +3,6 @@
 import type { Control, ControlSample } from '../../facts/recorded-facts.ts';
 import { shareOf, type Tally } from '../../facts/tally.ts';
 import { quotaAdvice } from '../record/added-keys-advice.ts';
-import { firstDisturbingExit } from '../record/disturbing-exit.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
 import { sharesNoWrite } from '../record/shared-writes.ts';
 import { isFarMore } from '../record/stale-replicas.ts';
@@ -36,8 +35,8 @@ const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind =
 /** Undefined if the failure stands. */
 export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer | undefined {
   const { control, plan, timeline } = run;
-  const isOwnControl = !timeline.hasFaults && firstDisturbingExit(run) === undefined;
-  if (isSymptom(failure) && isOwnControl) return sameUnlessUnreplicated(failure, run);
+  // Such a run is its own control run.
+  if (isSymptom(failure) && !timeline.isDisturbed) return sameUnlessUnreplicated(failure, run);
   if (control === undefined && !plan.isAttached) return failure.kind === 'hang' ? undefined : missing;
   if (control === undefined || control.isPartial) return isSymptom(failure) ? missing : undefined;
   if (failure.kind === 'deadline') return compareWait(failure, control);

@@ -82,6 +82,11 @@ export class Timeline {
     return this.#exits.some(({ at = -Infinity }) => at > this.#timeAt(this.healIndex));
   }
 
+  /** Every exit but the completion of a job disturbs a system as a fault does. */
+  get firstDisturbingExit(): RecordedExit | undefined {
+    return this.#exits.find(({ at, mayBeJob, code }) => at !== undefined && !(mayBeJob && code === 0));
+  }
+
   #isProgress(index: number): boolean {
     return this.history.type(index) === 'ok' && !!this.#plan.progressCalls?.includes(this.history.f(index));
   }
@@ -153,9 +158,8 @@ export class Timeline {
     );
   }
 
-  /** Whether anything happened after which errors may rise. The end of a job restarts nothing. */
   get isDisturbed(): boolean {
-    return this.hasFaults || this.#exits.some(({ at, mayBeJob }) => at !== undefined && !mayBeJob);
+    return this.hasFaults || this.firstDisturbingExit !== undefined;
   }
 
   /** The node that led after the last heal, if more than the traffic shows that. */

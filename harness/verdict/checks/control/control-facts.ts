@@ -2,6 +2,7 @@
 
 import { doubtsOf, waitsOf } from '../../../../checkers/actions/doubts.ts';
 import type { ActionsChecker } from '../../../../checkers/actions/steps.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { Control, ControlSample } from '../../../facts/recorded-facts.ts';
 import { servedTallyOf, sinceFirstAnswers, tallyOf } from '../../../facts/tally.ts';
 import { lostSignature } from '../../laps/lost-services.ts';
@@ -9,10 +10,12 @@ import { comparedCalls } from '../../laps/pending.ts';
 import { countedCallsOf, type ReadCall } from '../../laps/read-laps.ts';
 import { mediansOf } from '../../laps/slowdowns.ts';
 import { errorKind, isRefusal } from '../../record/call-errors.ts';
-import { firstDisturbingExit } from '../../record/disturbing-exit.ts';
 import { callsBetween, type Ended } from '../../record/ended-calls.ts';
 import type { JudgedRun } from '../../record/judged-run.ts';
 import { failuresAtEnd } from '../recovery/end-failures.ts';
+
+/** A node may fail calls while it drains or dies, and its exit may be noticed a second late. */
+const dyingNanos = 2_000 * nanosPerMs;
 
 export function controlOf(run: JudgedRun): Control {
   const { plan, timeline } = run;
@@ -20,8 +23,8 @@ export function controlOf(run: JudgedRun): Control {
   const waits = spec && { waits: waitsOf(timeline.history, spec) };
   const calls = callsBetween(timeline.history, plan, 0, Infinity);
   const failures = failuresOf(run, calls, spec);
-  const exit = firstDisturbingExit(run);
-  const exitAt = exit?.at ?? Infinity;
+  const exit = timeline.firstDisturbingExit;
+  const exitAt = (exit?.at ?? Infinity) - dyingNanos;
   const [closing, late] = [splitAtExit(run, calls, false, exitAt), splitAtExit(run, calls, true, exitAt)];
   const undisturbed = {
     calls: { closing: servedTallyOf(closing.before), late: servedTallyOf(late.before) },

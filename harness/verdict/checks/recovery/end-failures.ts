@@ -6,6 +6,7 @@ import { plural } from '../../../../checkers/plural.ts';
 import type { ActivityScope } from '../../../../checkers/raft/activity.ts';
 import { clientNodes } from '../../../core/roles.ts';
 import { refusingNodes } from '../../../facts/refusals.ts';
+import type { Tally } from '../../../facts/tally.ts';
 import { comparedLaps } from '../../laps/control.ts';
 import { suspectErrors } from '../../laps/errors.ts';
 import { type Loss, lostSignature } from '../../laps/lost-services.ts';
@@ -41,12 +42,13 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
   return { all: [...stall, ...nodes, ...lagFailures(run), ...slow], lost };
 }
 
-/** Whether the warm-up only happened to miss an error that the control run has about as often. */
+/** Whether the warm-up only happened to miss an error that the control run has about as often, before and after any exit. */
 function wasChance(loss: Loss, { control }: JudgedRun): boolean {
   const { rise } = loss;
-  return (
-    rise?.isClear === false && !suspectErrors(rise.sample, comparedLaps(loss, control)).includes(rise.error)
-  );
+  if (rise?.isClear !== false) return false;
+  const isUsualIn = (laps: Tally): boolean => !suspectErrors(rise.sample, laps).includes(rise.error);
+  const afterExit = comparedLaps(loss, control?.afterExit);
+  return isUsualIn(comparedLaps(loss, control)) && (afterExit.length === 0 || isUsualIn(afterExit));
 }
 
 /** The period in which the healed cluster accepted no write; undefined if it recovered. */
