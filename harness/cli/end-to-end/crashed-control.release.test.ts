@@ -58,18 +58,19 @@ require('node:http').createServer(({ url }, reply) => {
   setTimeout(() => reply.end(stored ?? 'null'), entries.length > 90 ? 250 : 0);
 }).listen(address.split(':')[1], address.split(':')[0]);`;
 
-/** Its first process fails its last calls, and exits without an error. After any restart, every seventh call fails. */
-const draining = `
+/** Its first process exits without an error, and fails calls while `failsAtFirst` is true. After any restart, every nth call fails. */
+const failing = (exitMs: number, failsAtFirst: string, nth: number) => `
 const { appendFileSync, existsSync, readFileSync } = require('node:fs');
 const [address, path] = process.argv.slice(1);
 const isFirst = !existsSync(path);
 let [calls, isDraining] = [0, false];
-if (isFirst) setTimeout(() => (isDraining = true), 8500);
-if (isFirst) setTimeout(() => process.exit(0), 9000);
+if (isFirst) setTimeout(() => (isDraining = true), ${exitMs - 500});
+if (isFirst) setTimeout(() => process.exit(0), ${exitMs});
 appendFileSync(path, '');
 const values = new Map(readFileSync(path, 'utf8').split(';').map((entry) => entry.split('=')));
 require('node:http').createServer(({ url }, reply) => {
-  if (isFirst ? isDraining : ++calls % 7 === 0) return reply.writeHead(500).end();
+  calls++;
+  if (isFirst ? ${failsAtFirst} : calls % ${nth} === 0) return reply.writeHead(500).end();
   const [key, value] = url.split('=');
   if (value !== undefined) {
     appendFileSync(path, url + ';');
@@ -176,8 +177,11 @@ describe.skipIf(!canSimulate())('a store that exits by itself, and', { timeout: 
     expect(stdout).toMatch(/^UNKNOWN: app stayed slow.*but app exited in it/m);
   });
 
-  it('fails calls after any restart, is not excused by the errors of its shutdown', async () => {
-    await place.writeAdapter(adapter(`roles: { app: { count: 1, restart: 'always', ${start(draining)} } }`));
+  it.each([
+    ['the errors of its shutdown', failing(9000, 'isDraining', 7)],
+    ['a few errors in its first calls', failing(3000, '[6, 10, 14].includes(calls)', 4)],
+  ])('fails calls after any restart, is not excused by %s', async (_, source) => {
+    await place.writeAdapter(adapter(`roles: { app: { count: 1, restart: 'always', ${start(source)} } }`));
     const { stdout } = await place.simulate(
       'register --system ./adapter.mjs --nemesis kill --seed 1 --time-limit 12s --rate 20 --recovery-timeout 5s',
     );

@@ -15,6 +15,8 @@ import { silentServices } from './silences.ts';
 
 /** The calls after the recovery timeout. Only they can convict, since a recovery may cause errors until then. */
 export const sampleCalls = 500;
+/** Fewer calls cannot show how frequent an error is. */
+export const minSampleCalls = sampleCalls / 2;
 /** In real time, a low rate makes the sample smaller instead of longer. */
 const maxRealSampleMs = 60_000;
 

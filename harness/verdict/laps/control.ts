@@ -6,7 +6,7 @@ import { quotaAdvice } from '../record/added-keys-advice.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
 import { sharesNoWrite } from '../record/shared-writes.ts';
 import { isFarMore } from '../record/stale-replicas.ts';
-import { type Rise, sampleCalls } from './compare-laps.ts';
+import { minSampleCalls, type Rise } from './compare-laps.ts';
 import type { EndFailure } from './end-failure.ts';
 import { provenErrors, suspectErrors } from './errors.ts';
 import { isFarSlower } from './slowdowns.ts';
@@ -81,7 +81,7 @@ export function compareRise({ error, sample }: Rise, baseline: Tally): ControlAn
   if (provenErrors(sample, baseline).includes(error)) return undefined;
   if (!suspectErrors(sample, baseline).includes(error)) return same;
   const calls = Math.min(shareOf(sample).calls, shareOf(baseline).calls);
-  return calls < sampleCalls / 2
+  return calls < minSampleCalls
     ? unclear('too few calls were made to show whether the faults caused the error; raise --rate')
     : { answer: 'same', reason: 'it is too rare to show that the faults caused it' };
 }

@@ -5,6 +5,7 @@ import type { ActionsChecker } from '../../../../checkers/actions/steps.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { Control, ControlSample } from '../../../facts/recorded-facts.ts';
 import { servedTallyOf, sinceFirstAnswers, tallyOf } from '../../../facts/tally.ts';
+import { minSampleCalls } from '../../laps/compare-laps.ts';
 import { lostSignature } from '../../laps/lost-services.ts';
 import { comparedCalls } from '../../laps/pending.ts';
 import { countedCallsOf, type ReadCall } from '../../laps/read-laps.ts';
@@ -69,7 +70,7 @@ interface SplitCalls {
   /** The laps after the recovery timeout. */
   readonly laps: readonly ReadCall[];
   readonly followsExit: boolean;
-  /** Those laps, or all calls before an exit that came sooner. */
+  /** Those laps, or all calls before an exit that came sooner, if they are enough to excuse anything. */
   readonly before: readonly ReadCall[];
 }
 
@@ -81,7 +82,9 @@ function splitAtExit(run: JudgedRun, calls: readonly Ended[], isLate: boolean, e
     return { laps, followsExit: false, before: laps };
   // The later calls only help to tell the kinds of errors apart.
   const beforeExit = countedCallsOf(calls, plan, timeline).filter(({ op }) => op.time < exitAt);
-  return { laps, followsExit: true, before: sinceFirstAnswers(beforeExit) };
+  const before = sinceFirstAnswers(beforeExit);
+  const isTooShort = exitAt < Infinity && before.length < minSampleCalls;
+  return { laps, followsExit: true, before: isTooShort ? [] : before };
 }
 
 /** By function, its highest median in any of the samples. */
