@@ -107,8 +107,7 @@ describeGuest('on current Linux', () => {
       `faultline fuzz --system ${stores.unsynced} --nodes 1 --nemesis power --seeds 1..5 --until-failure --trial-cpu 10m`,
     );
     expect(exitCode, all).toBe(exitCodes.violation);
-    // It is called lost only if later reads lack it too.
-    expect(all).toMatch(/Finding .*\n +(lost|missing) write on key/);
+    expect(all).toMatch(/Finding stale-read .*\n +missing write on key/);
     const replay = await guest.run(/Replay: .*(faultline replay .*)/.exec(all)?.[1] ?? 'false');
     expect(replay.all).toContain('The replay is identical');
   });
