@@ -24,6 +24,8 @@ export interface Doubt {
   readonly kind: 'deadline' | 'relapse' | 'silence';
   /** For a deadline. */
   readonly wait?: Wait;
+  /** For the other kinds: its last error is one that the adapter declares as definite. */
+  readonly isRefused?: boolean;
   /** Equal in two runs for the same doubt. */
   readonly signature: string;
   readonly sentence: string;
@@ -42,10 +44,12 @@ export function doubtsOf(history: History, spec: ActionsChecker): readonly Doubt
   return spec.steps.flatMap((step): Doubt | readonly Doubt[] => {
     const calls = completions.get(step.name) ?? [];
     const { item, failedCall, silent } = decideAtEnd(step, calls, finals);
+    const isRefused = calls.findLast(({ error }) => error !== undefined)?.error?.code === 'refused';
     if (silent !== undefined && served.some(({ node = '' }) => silent.nodes.includes(node)))
       return {
         step,
         kind: 'silence',
+        isRefused,
         signature: `${stepText(step)} was not checked on a node`,
         sentence: silent.sentence,
       };
@@ -61,7 +65,7 @@ export function doubtsOf(history: History, spec: ActionsChecker): readonly Doubt
     // A failed assertion leaves no doubt.
     if (item.status !== 'not-shown' || status !== 'met' || failedCall !== undefined) return [];
     const signature = `${stepText(step)} did not complete after the quiet time`;
-    return { step, kind: 'relapse', signature, sentence: item.detail };
+    return { step, kind: 'relapse', isRefused, signature, sentence: item.detail };
   });
 }
 

@@ -170,10 +170,6 @@ const evidenceMembers = {
   timeoutMs: number,
   pauseMs: number,
   crashed: flag,
-  /** The lap was not compared with the warm-up, because a crash had decided the run. */
-  afterCrash: flag,
-  /** A node kept exiting during the laps. */
-  keepsCrashing: flag,
   /** How many laps began after the timeout. */
   sampledLaps: number,
 } as const;

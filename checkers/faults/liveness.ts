@@ -29,25 +29,6 @@ export type StallEvidence = {
   readonly isRelapse?: boolean;
 };
 
-/** A node that served a kind of call before the faults and no longer does so reliably, while no other node has taken its place. */
-export type LostService = {
-  readonly node: string;
-  readonly f: string;
-  /** Its latest error. Absent if its calls time out. */
-  readonly error?: string;
-  /** Present if some of its calls still succeed. `kind` is the error without its IDs. */
-  readonly partial?: {
-    readonly failures: number;
-    readonly calls: number;
-    readonly kind: string;
-    readonly hasTimedOut?: true;
-  };
-  /** It had served after the last heal, and fails after the quiet time. */
-  readonly isLate?: true;
-  /** Its latest error, without its IDs, if it is an action that is always refused. */
-  readonly refusal?: string;
-};
-
 /** Whether the nemesis call only waits for the cluster, and changes nothing. */
 export function isWait(f: string): boolean {
   return f === awaitLeaderCall || f === awaitRecoveryCall;

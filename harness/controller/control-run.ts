@@ -1,4 +1,4 @@
-// A control run is the same test without faults. It shows which failures at the end of a run its load and its length explain.
+// A control run is the same test without faults. It shows which refusals and which slowness the load and the length of a run explain.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -12,34 +12,28 @@ import type { TestRun } from '../run-directory/finished-run.ts';
 import { readSavedRun } from '../run-directory/read-run.ts';
 import type { RunDirectory } from '../run-directory/run-directory.ts';
 import {
-  controlOf,
   type JudgedRun,
   judgedRun,
+  measureControl,
   withoutControl,
-  withoutFaults,
   wrongResultsOf,
 } from '../verdict/check-run.ts';
-import { pendingAtEnd } from '../verdict/live.ts';
 import { controlDirectory } from '../verdict/names.ts';
 import type { RunState } from './state/run-state.ts';
 import type { TestPlan } from './state/test-plan.ts';
 
 /** What a control run that did not reach its end has shown. */
-export const unfinishedControl: Control = { failures: [], errorShares: {}, isPartial: true };
+export const unfinishedControl: Control = { isPartial: true };
 
 export function needsControl(excused: readonly ExcusedEvent[] = []): boolean {
   return excused.some(({ excuse }) => excuse === withoutControl.id);
 }
 
 /** Faults make a run longer, so the control gets the run's actual times. Its records and sessions are then at least as old. */
-export function controlTiming(run: JudgedRun) {
-  const { timeline } = run;
+export function controlTiming({ timeline }: JudgedRun) {
   const startMs = (phase: string): number => Math.ceil(timeline.timeOf(phase) / nanosPerMs);
   const [warmUpMs, recoveryMs, recheckMs] = [startMs('main'), startMs('recovery'), startMs('recheck')];
-  // Extra laps also precede the quiet time, and make the system older. The laps after it ask for them only to count errors.
-  const samples = timeline.lastLaps
-    .filter((lap) => !lap.isLate || pendingAtEnd(lap, run).lost.some(({ rise }) => rise !== undefined))
-    .flatMap(({ sampledLaps }) => sampledLaps ?? []);
+  const samples = timeline.lastLaps.flatMap(({ sampledLaps }) => sampledLaps ?? []);
   return {
     ...(samples.length > 0 && { extraLaps: Math.max(...samples) }),
     warmUpMs,
@@ -56,10 +50,7 @@ export async function takeControl(
 ): Promise<Control> {
   const saved = await readSavedRun(directory);
   const run = judgedRun(saved.plan, saved.history, saved, saved.partial);
-  const listed = result.excused?.filter(({ excuse }) => excuse === withoutFaults.id) ?? [];
-  const control = saved.partial
-    ? unfinishedControl
-    : { ...controlOf(run), ...(listed.length > 0 && { listed }) };
+  const control = saved.partial ? unfinishedControl : measureControl(run);
   if (result.validity !== 'invalid') return control;
   if (ofRun !== undefined) await copyDirectory(directory, join(ofRun, controlDirectory));
   const wrongResults = wrongResultsOf(result, run);
@@ -91,7 +82,7 @@ export function controlPlan(plan: TestPlan, run: JudgedRun, directory: string): 
     directory,
     keep: false,
     failFast: false,
-    // Its error rates are compared with the closing lap's, which gets all calls.
+    // Its refusals are compared with the closing lap's, which gets all calls.
     avoidRefusals: false,
   };
 }

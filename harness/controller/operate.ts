@@ -87,7 +87,9 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
     observers.afterOperations();
     await heal();
     await observers.afterHeal();
-    await lifecycle.finish(() => recordFollowers(cluster, observers, { clock, extraMs, lifecycle }));
+    await lifecycle.finish(() =>
+      recordFollowers(cluster, observers, { clock, extraMs, clients: clients.interpreter, lifecycle }),
+    );
   }
 }
 

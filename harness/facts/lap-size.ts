@@ -3,11 +3,16 @@
 import { traitsOf } from '../core/environment-traits.ts';
 import type { PlanSummary } from './plan-summary.ts';
 
-export const minLapCalls = 48;
+const minLapCalls = 48;
 const minBursts = 6;
 /** In real time, a low rate makes a lap smaller instead of longer, down to `minRealBursts`. */
 const maxRealSeconds = 5;
 const minRealBursts = 2;
+
+/** The calls after the recovery timeout. Only they can convict, since a recovery may cause errors until then. */
+const sampleCalls = 500;
+/** In real time, a low rate makes that sample smaller instead of longer. */
+const maxRealSampleMs = 60_000;
 
 export interface LapSize {
   readonly clients: number;
@@ -27,4 +32,9 @@ export function lapSize({
     : Math.max(minRealBursts, Math.floor((maxRealSeconds * rate) / clients));
   const calls = clients * Math.min(bursts, maxBursts);
   return { clients, calls, lengthMs: Math.floor((1000 * calls) / rate) };
+}
+
+/** `calls` and `ms` count from the recovery timeout. */
+export function isSampleComplete(calls: number, ms: number, hasVirtualTime: boolean): boolean {
+  return calls >= sampleCalls || (!hasVirtualTime && calls > 0 && ms >= maxRealSampleMs);
 }

@@ -16,6 +16,8 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   readonly progressCalls?: readonly string[];
   /** The functions that the closing lap compares with the warm-up. */
   readonly lapCalls?: readonly string[];
+  /** Parts of the errors that count as refusals, although they are not definite. */
+  readonly backgroundErrors?: readonly string[];
   /** The length of the opening lap, if the warm-up was too short for it. It then comes on top of the warm-up and the time limit. */
   readonly addedWarmUpMs?: number;
   /** The nodes with `syncsLater`, if the test has power losses. */

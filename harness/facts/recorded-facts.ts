@@ -2,14 +2,13 @@
 
 import type { Wait } from '../../checkers/actions/doubts.ts';
 import type { CheckResult } from '../../checkers/checker.ts';
-import type { ExcusedEvent, LoggedException } from '../../checkers/excused-event.ts';
+import type { LoggedException } from '../../checkers/excused-event.ts';
 import type { NodeName, UnexpectedExit } from '../core/environment.ts';
 import type { RunningVersion } from '../core/system.ts';
 import type { Obstacle } from '../traffic/payload.ts';
 import { failingDiskFaults } from './disk-faults.ts';
 import type { PlanSummary } from './plan-summary.ts';
 import type { ScenarioEnd } from './scenario-end.ts';
-import type { Tally } from './tally.ts';
 
 /** The states into which faults put a node, as far as they bear on its exits. */
 export const exitConditions = [...failingDiskFaults, 'damaged', 'removed', 'joining'] as const;
@@ -81,30 +80,25 @@ export interface BrokenCheck {
   readonly sentence: string;
 }
 
-/** What a control run showed, either before any exit or after one. */
-export interface ControlSample {
-  /** The signatures of the failures at its end. */
-  readonly failures: readonly string[];
-  /** Its laps after the recovery timeout, before and after the quiet time. */
-  readonly calls?: Partial<Readonly<Record<'closing' | 'late', Tally>>>;
-  /** By signature, the share of the writes that a node lacked. */
-  readonly errorShares: Readonly<Record<string, number>>;
-  /** By kind of call, its median in those laps. */
-  readonly slowMs?: Readonly<Record<string, number>>;
-}
+/** By kind of call, how a system served it without faults. The median is that of the slowest node. */
+export type UsualCalls = Readonly<
+  Record<string, { readonly refusedShare: number; readonly medianMs?: number }>
+>;
 
-/** What the same test showed at its end without faults. If a node exited, the calls before that stand in for the laps after it. */
-export interface Control extends ControlSample {
-  /** Present if an exit disturbed it. `node` is the first that exited. */
-  readonly afterExit?: ControlSample & { readonly node?: NodeName };
+/** What the same test showed at its end without faults. */
+export interface Control {
+  /** In its laps after the recovery timeout. */
+  readonly closing?: UsualCalls;
+  /** In those after the quiet time. */
+  readonly late?: UsualCalls;
+  /** The signatures of the steps that did not complete at its end, because they were refused. */
+  readonly refusedSteps?: readonly string[];
   /** By property, how long it took to hold. */
   readonly waits?: Readonly<Record<string, Wait>>;
   /** The reason for its verdict, if that was a violation. */
   readonly violation?: string;
   /** They count against the run that it is for. */
   readonly wrongResults?: readonly BrokenCheck[];
-  /** The failures at its end, as it listed them. */
-  readonly listed?: readonly ExcusedEvent[];
   /** It did not reach its end, and so shows nothing. */
   readonly isPartial?: true;
 }

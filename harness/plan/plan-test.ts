@@ -130,6 +130,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       ...(spec && { checker: spec }),
       ...(config.allow?.some(isRunKind) && { allow: config.allow.filter(isRunKind) }),
       ...(config.strictExits && { strictExits: true }),
+      ...defined({ backgroundErrors: config.backgroundErrors }),
       ...claimsOf({ system, nodes, faults, keepsNoState: bin !== undefined }),
       // The built-in simulator checks Raft's invariants inside the nodes instead.
       ...(environment.epochMs === undefined && raftClaimOf(system, nodes)),

@@ -17,7 +17,7 @@ const sources = ['checkers', 'cluster', 'docker', 'harness']
 
 /** Whether one file has all of the text around the heading's placeholders, which are in capitals. */
 function isPrinted(heading: string): boolean {
-  const fragments = heading.split(/\b[A-Z]+\b/);
+  const fragments = heading.split(/ ?\b[A-Z]+\b ?/);
   return sources.some((source) => fragments.every((fragment) => source.includes(fragment)));
 }
 

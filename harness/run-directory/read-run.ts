@@ -30,7 +30,6 @@ import type {
   UnseenFollower,
 } from '../facts/recorded-facts.ts';
 import type { ScenarioEnd } from '../facts/scenario-end.ts';
-import type { ServiceCount } from '../facts/tally.ts';
 import { isOldRun, migrateRun } from '../stored/run.ts';
 import { fileInDirectory } from './file-in-directory.ts';
 
@@ -111,12 +110,10 @@ const planSchema = v.looseObject({
 
 const listOf = <T>() => v.custom<readonly T[]>(Array.isArray);
 
-const controlSampleSchema = v.object({
-  failures: v.array(v.string()),
-  calls: v.exactOptional(v.record(v.picklist(['closing', 'late']), listOf<ServiceCount>())),
-  errorShares: v.record(v.string(), v.number()),
-  slowMs: v.exactOptional(v.record(v.string(), v.number())),
-});
+const usualCallsSchema = v.record(
+  v.string(),
+  v.object({ refusedShare: v.number(), medianMs: v.exactOptional(v.number()) }),
+);
 
 const runSchema = v.object({
   format: v.literal(runFormat),
@@ -150,12 +147,10 @@ const runSchema = v.object({
   crashedNodes: v.exactOptional(v.array(v.string())),
   control: v.exactOptional(
     v.object({
-      ...controlSampleSchema.entries,
-      afterExit: v.exactOptional(
-        v.object({ ...controlSampleSchema.entries, node: v.exactOptional(v.string()) }),
-      ),
+      closing: v.exactOptional(usualCallsSchema),
+      late: v.exactOptional(usualCallsSchema),
+      refusedSteps: v.exactOptional(v.array(v.string())),
       wrongResults: v.exactOptional(listOf<BrokenCheck>()),
-      listed: v.exactOptional(listOf<ExcusedEvent>()),
       waits: v.exactOptional(
         v.record(v.string(), v.object({ totalMs: v.number(), unchangedMs: v.number() })),
       ),

@@ -55,12 +55,18 @@ it('still says that a misspelled field was not checked', () => {
   ]);
 });
 
-it('keeps what a control run showed after a crash', () => {
-  const control = { failures: [], errorShares: {}, afterCrash: ['all calls fail: full'] };
-  expect(Object(migrated({ control })).control).toEqual({
-    failures: [],
+it('keeps how often a control run was refused, and how slow it was at its end', () => {
+  const calls = { closing: [{ node: 'n1', call: 'buy false', calls: 10, answers: 6, errors: { busy: 4 } }] };
+  const afterExit = {
+    failures: ['"pay" is always refused: sold out'],
     errorShares: {},
-    afterExit: { failures: ['all calls fail: full'], errorShares: {} },
+    calls,
+    slowMs: { buy: 9 },
+  };
+  const control = { failures: [], errorShares: {}, slowMs: { buy: 1 }, afterExit, violation: 'a crash' };
+  expect(Object(migrated({ control })).control).toMatchObject({
+    closing: { 'buy false': { refusedShare: 0.4, medianMs: 9 }, 'pay false': { refusedShare: 1 } },
+    violation: 'a crash',
   });
 });
 

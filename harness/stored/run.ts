@@ -1,6 +1,7 @@
 // Migrates a run's run.json from format 1 to format 2. Pure.
 
-import { migrateEvents, withMigratedItems, withoutGapNotes } from './items.ts';
+import { migrateControl } from './control-run.ts';
+import { withMigratedItems, withoutGapNotes } from './items.ts';
 import { eachObject, elementsOf, ifObject, type Members, membersOf, omit, update } from './members.ts';
 import { recordedChecksOf } from './recorded-checks.ts';
 import { migrateCommand, migrateConfig, needsFirstStartLoss } from './test-settings.ts';
@@ -16,7 +17,10 @@ export function migrateRun(stored: unknown, results?: unknown): unknown {
     update(migrateFollowers(run), {
       verdict: withMigratedItems,
       notes: withoutGapNotes,
-      control: (control) => ifObject(control, migrateControl),
+      control: (control) =>
+        ifObject(control, (sample) =>
+          migrateControl(sample, elementsOf(membersOf(run['plan'])['progressCalls'])),
+        ),
       recordedChecks: (checks) =>
         ifObject(checks, (all) => update(all, { liveness: withMigratedItems, nodes: withMigratedItems })),
     }),
@@ -68,12 +72,6 @@ function migrateFollowers(run: Members): Members {
       ...silent.map(({ node }) => ({ node, source: 'messages' })),
     ],
   };
-}
-
-/** Up to 0.10.0, only the failures were kept of what a control run showed after a crash. */
-function migrateControl({ afterCrash, ...control }: Members): Members {
-  const afterExit = afterCrash !== undefined && { afterExit: { failures: afterCrash, errorShares: {} } };
-  return update({ ...control, ...afterExit }, { listed: migrateEvents });
 }
 
 /** Up to 0.10.0, a failure during a disk fault was kept apart. */

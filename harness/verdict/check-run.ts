@@ -12,10 +12,10 @@ import type { RunRecord } from './outcomes/check.ts';
 import { combine, resultOfAll } from './outcomes/outcome.ts';
 import { Timeline } from './record/timeline.ts';
 
-export { wrongResultsOf } from './checks/control/control.ts';
-export { controlOf } from './checks/control/control-facts.ts';
+export { wrongResultsOf } from './checks/control.ts';
 export { raftFindingsOf } from './checks/raft/raft-findings.ts';
-export { withoutControl, withoutFaults } from './excuses/end-excuses.ts';
+export { withoutControl } from './excuses/end-excuses.ts';
+export { measureControl } from './laps/control.ts';
 export type { RunRecord } from './outcomes/check.ts';
 export { faultProblems } from './record/fault-problems.ts';
 export { type JudgedRun, judgedRun } from './record/judged-run.ts';

@@ -113,12 +113,12 @@ it.each([
   expect((await verdictOf(copy)).conclusion).toBe(conclusion);
 });
 
-it('weighs a rise in errors against the calls that the control run has counted', async () => {
+it('convicts a store of its errors, with or without its control run', async () => {
   const copy = await unpackRun('counted-control-run');
   const run = JSON.parse(await readFile(join(copy, 'run.json'), 'utf8'));
   expect((await verdictOf(copy)).conclusion).toBe('violation');
-  await writeFile(join(copy, 'run.json'), JSON.stringify({ ...run, control: undefined }));
-  expect((await verdictOf(copy)).conclusion).toBe('unknown');
+  await writeFile(join(copy, 'run.json'), JSON.stringify({ ...run, verdict: undefined, control: undefined }));
+  expect((await verdictOf(copy)).conclusion).toBe('violation');
 });
 
 it('counts the strikes of a stored storm as its faults', async () => {

@@ -19,7 +19,7 @@ describe('a mail service', () => {
     [
       'always sheds load, and has a new error after its restart',
       'half-broken',
-      /^INVALID: n1 did not come back: .* in the closing lap \d+ of \d+ such calls fail: HTTP 500/,
+      /^INVALID: n1 keeps failing calls: in the closing laps, \d+ of \d+ calls of "mail" fail: HTTP 503, or: HTTP 500/,
     ],
     [
       'always sheds load',
@@ -29,7 +29,7 @@ describe('a mail service', () => {
     [
       'stays slow',
       'drags',
-      /^INVALID: n1 stayed slow: .*"mail" was \d\d? ms before the faults, and still 4\d\d ms/,
+      /^INVALID: n1 stayed slow: .*"mail" was \d\d? ms in the warm-up, and still 4\d\d ms/,
     ],
     [
       'stays slower than its latency limit',

@@ -42,13 +42,12 @@ export const faults = [
   ...nemesis(healAt, 'await-leader', null),
 ];
 
-/** Both nodes are up at the end, and the control run shows nothing. */
+/** Both nodes are up at the end. */
 export function runOf(events: readonly Event[], facts: Partial<RecordedFacts> = {}): JudgedRun {
   const nodeReturns = nodes.map(
     (node) => ({ node, role: 'node', state: 'back', detail: 'it runs' }) as const,
   );
-  const control = { failures: [], errorShares: {} };
-  return judgedRun(plan, History.of(events), { exits: [], nodeReturns, control, ...facts }, false);
+  return judgedRun(plan, History.of(events), { exits: [], nodeReturns, ...facts }, false);
 }
 
 export function conclude(run: JudgedRun): Conclusion {

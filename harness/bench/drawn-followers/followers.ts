@@ -21,6 +21,8 @@ export interface Follower {
   readonly idleCallsPerSecond: number;
   /** It answers nothing while it is behind. */
   readonly isSilent?: true;
+  /** In its status. */
+  readonly role?: 'witness';
   readonly flood?: Flood;
   /** When the recording of Raft's messages is full. */
   readonly recordedUntil?: number;
@@ -108,12 +110,16 @@ export const kinds: readonly Kind[] = [
   correct('sent copies while it installs a snapshot', positions, (random) =>
     looping(random, 'snapshots', between(random, 1, 10), between(random, 1e3, 1e6), between(random, 5, 120)),
   ),
-  correct('witness', positions, (random) => ({ ...stuck(random), indexAt: () => 0 })),
+  correct('witness', ['status'], (random) => ({ ...stuck(random), role: 'witness', indexAt: () => 0 })),
   correct('prompt, with a full recording', ['messages'], (random) => ({
     ...repairedAfter(random, 1),
     recordedUntil: between(random, 3, 20),
   })),
   broken('stuck', allViews, stuck),
+  broken('stuck since the warm-up', positions, (random) => ({
+    ...stuck(random),
+    indexAt: (seconds) => leaderIndexAt(Math.min(seconds, 1)),
+  })),
   broken('silent', positions, (random) => ({ ...stuck(random), isSilent: true })),
   broken('stuck, with a full recording', ['messages'], (random) => ({
     ...stuck(random),

@@ -39,6 +39,7 @@ export async function waitForPosition(follower: Follower, source: 'status' | 'me
       systemCalls,
       positions,
       refresh: async () => void samples.push(...samplesAt(seconds(), follower)),
+      write: async () => {},
       isAwaited: () => true,
     },
     new AbortController().signal,
@@ -50,6 +51,11 @@ export async function waitForPosition(follower: Follower, source: 'status' | 'me
 function samplesAt(seconds: number, follower: Follower): readonly StatusSample[] {
   const stamp = { time: seconds * nanosPerSecond, generation: 1, incarnation: 1 };
   const leader = { ...stamp, node: 'n1', role: 'leader', appliedIndex: leaderIndexAt(seconds) };
-  const own = { ...stamp, node: 'n2', appliedIndex: follower.indexAt(seconds) };
+  const own = {
+    ...stamp,
+    node: 'n2',
+    role: follower.role ?? 'follower',
+    appliedIndex: follower.indexAt(seconds),
+  };
   return answersAt(seconds, follower) ? [leader, own] : [leader];
 }

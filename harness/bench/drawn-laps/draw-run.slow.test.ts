@@ -4,10 +4,13 @@ import { rising, risingOnOneNode, type Store, scoreOf, steady, withConflicts } f
 const onLeader = (leader: number) => (node: number) => (node === leader ? 0.3 : 0.01);
 
 it.each<[string, Store]>([
-  ['fails 4% of its calls', steady(0.04)],
-  ['fails half of its calls', steady(0.5)],
-  ['has its errors on the leader, which has changed', { before: onLeader(0), after: onLeader(1) }],
-  ['recovers just in time', { before: () => 0.03, after: (_, isOverdue) => (isOverdue ? 0.03 : 0.6) }],
+  ['fails 2% of its calls', steady(0.02)],
+  ['refuses half of its writes', withConflicts(steady(0.5))],
+  [
+    'has its conflicts on the leader, which has changed',
+    withConflicts({ before: onLeader(0), after: onLeader(1) }),
+  ],
+  ['recovers just in time', { before: () => 0.01, after: (_, isOverdue) => (isOverdue ? 0.01 : 0.6) }],
 ])('a store that %s is valid', (_, store) => {
   expect(scoreOf(store, 30, 1).valid).toBe(30);
 });
@@ -16,7 +19,7 @@ it.each<[string, Store]>([
   ['in conflicts to nearly every write', withConflicts(rising(0.25, 0.95))],
   ['from none to one call in eight', rising(0, 1 / 8)],
   ['from no conflict to one in four writes', { ...withConflicts(rising(0, 1 / 4)), warmUpCalls: 15 }],
-  ['from 40% to 90%', rising(0.4, 0.9)],
+  ['to a third, before any fault', steady(1 / 3)],
   ['to all calls of one node', risingOnOneNode(0.03, 1)],
 ])('a rise %s is found in 19 of 20 runs', (_, store) => {
   expect(scoreOf(store, 60, 1).invalid).toBeGreaterThanOrEqual(57);

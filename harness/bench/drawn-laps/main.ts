@@ -17,7 +17,7 @@ const maxFalseAlarms = 1 / 10_000;
 const minPrompt = 19 / 20;
 const minFound = 19 / 20;
 const conflictPercents = [10, 20, 30, 40];
-const errorPercents = [0, 1, 3, 10, 20, 35, 50];
+const errorPercents = [0, 0.5, 1];
 const shortWarmUp = { warmUpCalls: 15 };
 
 const { values } = parseArgs({ options: { runs: { type: 'string', default: '10000' } } });
@@ -28,9 +28,9 @@ const risingRuns = Math.ceil(steadyRuns / 10);
 let seed = 0;
 function measure(name: string, store: Store, runs: number): Score {
   const score = scoreOf(store, runs, ++seed);
-  const { invalid, unknown, prompt, calls } = score;
+  const { invalid, prompt, calls } = score;
   process.stdout.write(
-    `${name}: ${invalid} invalid, ${unknown} unknown and ${prompt} valid within two laps of ${runs}, with ${Math.round(calls / runs)} calls each\n`,
+    `${name}: ${invalid} invalid and ${prompt} valid within two laps of ${runs}, with ${Math.round(calls / runs)} calls each\n`,
   );
   return score;
 }
@@ -46,6 +46,7 @@ const failing = errorPercents.map((percent) =>
   measure(`${percent}% other errors`, steady(percent / 100), steadyRuns),
 );
 const broken = [
+  measure('a steady error in one write of three', { ...steady(1 / 3), failsOnlyWrites: true }, risingRuns),
   ...measureWarmUps('a new error in one call of eight', rising(0, 1 / 8), risingRuns),
   ...measureWarmUps('new conflicts in one write of four', withConflicts(rising(0, 1 / 4)), risingRuns),
   ...measureWarmUps('conflicts from 10% to 95%', withConflicts(rising(0.1, 0.95)), risingRuns),
@@ -53,10 +54,10 @@ const broken = [
 ];
 // These have no goal.
 measure('conflicts from 25% to 95% on one node', withConflicts(risingOnOneNode(0.25, 0.95)), risingRuns);
-measure('other errors from 3% to 15%', rising(0.03, 0.15), risingRuns);
+for (const percent of [2, 3, 5, 8]) measure(`${percent}% other errors`, steady(percent / 100), risingRuns);
 
 const correct = [...conflicting.flat(), ...failing];
-const falseAlarms = correct.reduce((sum, { invalid, unknown }) => sum + invalid + unknown, 0);
+const falseAlarms = correct.reduce((sum, { invalid }) => sum + invalid, 0);
 const isMet =
   falseAlarms < maxFalseAlarms * steadyRuns * correct.length &&
   // A short warm-up may have no conflict, and a new error must get its laps.

@@ -56,6 +56,12 @@ const bugs = {
   'refuses-cas': { restartOf: 'db', workload: 'register' },
   'logs-assertion': {},
   'forgets-old-jobs': { workload: 'actions' },
+  'throttles-after-restart': { restartOf: 'db', isOutage: true },
+  'fails-steadily': { isOutage: true },
+  'fills-up': { isOutage: true },
+  'stopped-replica': { workload: 'set', layout: 'roles' },
+  'fails-after-idling': { workload: 'actions', isOutage: true },
+  'logs-type-error': { restartOf: 'db' },
   // Its rerun does not crash, so no habit may record an event there.
   'crashes-at-start': { layout: 'nodes', workload: 'register', fault: 'none' },
 } satisfies Record<string, BugTraits>;
@@ -80,6 +86,9 @@ const harmlessHabits = {
   'fixed-primary': { layout: 'nodes' },
   'rate-limit': {},
   'slow-repair': { workload: 'set', layout: 'roles' },
+  throttles: {},
+  'rare-errors': {},
+  'cold-start': {},
 } satisfies Record<string, Needs>;
 
 export type Bug = keyof typeof bugs;
@@ -125,7 +134,7 @@ export function combinationAt(number: number): Combination {
 }
 
 function drawBase(seed: number, random: Random): Combination {
-  const bug = random.next() < 0.4 ? undefined : random.pick(allBugs);
+  const bug = random.next() < 0.4 ? undefined : allBugs[seed % allBugs.length];
   const needs = traitsOf(bug);
   const isPossible = (each: OtherFault): boolean =>
     !(each === 'disk' && needs.isOutage) && !(each === 'membership' && needs.layout === 'roles');
@@ -154,13 +163,17 @@ function drawHabits(drawn: Required<Needs>, bug: Bug | undefined, random: Random
     const needs: Needs = harmlessHabits[habit];
     const fits = Object.entries(needs).every(([key, value]) => drawn[key as keyof Needs] === value);
     // A store that stops at a failed write cannot go on to acknowledge it.
-    // One that refuses all calls after the quiet time cannot show that a fault has the same effect.
+    // One that refuses calls by design cannot show that a bug has the same effect.
     const hidesBug =
       (bug === 'loses-jobs' && needs.fault === 'disk') ||
-      (bug === 'stalls-late' && habit === 'expires-sessions') ||
+      ((bug === 'stalls-late' || bug === 'fails-after-idling') && habit === 'expires-sessions') ||
+      (bug === 'throttles-after-restart' && habit === 'throttles') ||
       (bug !== undefined && undecidableHabits.includes(habit));
-    const chance =
-      habit === 'quota' || habit === 'rate-limit' ? 1 / 8 : needs.fault === undefined ? 1 / 3 : 1 / 2;
+    const chance = ['quota', 'rate-limit', 'throttles'].includes(habit)
+      ? 1 / 8
+      : needs.fault === undefined
+        ? 1 / 3
+        : 1 / 2;
     return fits && !hidesBug && random.next() < chance;
   });
 }

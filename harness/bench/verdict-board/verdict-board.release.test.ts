@@ -24,8 +24,6 @@ const plain: Combination = {
 interface Case extends Partial<Combination> {
   /** What the store must record, so that no case passes because nothing happened. */
   readonly events: readonly string[];
-  /** Default: valid for a correct store, and invalid for one with a bug. */
-  readonly expected?: RegExp;
 }
 
 const brokenThread = {
@@ -83,14 +81,11 @@ const sample: readonly Case[] = [
     events: ['fixed-primary'],
   },
   { ...brokenThread, events: ['broken-thread'] },
-  // The crash restarts the store in the control run too, before its first burst. A store that always rejects overlapping writes
-  // shows the same there.
-  {
-    ...brokenThread,
-    accepted: ['crashes'],
-    events: ['broken-thread', 'crashes'],
-    expected: /^buggy and unknown\n.*a\s+restart\s+may\s+be\s+the\s+cause/s,
-  },
+  { ...brokenThread, accepted: ['crashes'], events: ['broken-thread', 'crashes'] },
+  { command: 'test', bug: 'fills-up', events: ['fills-up'] },
+  { command: 'test', bug: 'throttles-after-restart', events: ['throttles-after-restart'] },
+  { command: 'test', habits: ['throttles', 'rare-errors', 'cold-start'], events: [] },
+  { command: 'test', workload: 'set', bug: 'stopped-replica', events: ['stopped-replica'] },
   { command: 'test', layout: 'nodes', habits: ['sheds-load'], nemesis: ['kill:n1'], events: [] },
   { bug: 'type-error', events: ['type-error'] },
   { bug: 'segfaults-on-io-error', nemesis: ['disk-full:db'], events: ['segfaults-on-io-error'] },
@@ -117,12 +112,12 @@ describe.skipIf(!canSimulate())('the verdict agrees with the store', { timeout: 
   });
   afterAll(() => rm(root, { recursive: true, force: true }));
 
-  for (const [i, { events, expected, ...changes }] of sample.entries()) {
+  for (const [i, { events, ...changes }] of sample.entries()) {
     const combination = { ...plain, ...changes };
     it(describeCombination(combination), async () => {
       const observation = await runCombination(combination, server, join(root, String(i)));
       const decided = combination.bug === undefined ? /^correct and valid/ : /^buggy and invalid/;
-      expect(`${gradeOf(combination, observation)}\n${observation.output}`).toMatch(expected ?? decided);
+      expect(`${gradeOf(combination, observation)}\n${observation.output}`).toMatch(decided);
       expect(observation.fired.toSorted()).toEqual(events);
     });
   }

@@ -35,10 +35,10 @@ describe.skipIf(!canSimulate())('a mail service', () => {
 
   it('gets further laps to measure a rare error', async () => {
     const { stdout } = await test('slips,one-thread-broken', '--nemesis kill --recovery-timeout 15s');
-    expect(stdout).toMatch(/^INVALID: n1 did not come back: .* such calls fail: HTTP 500/);
+    expect(stdout).toMatch(/^INVALID: n1 keeps failing calls: .* calls of "mail" fail: HTTP 500/);
   });
 
-  it('gets a lap after the quiet time, and a control run for its errors', async () => {
+  it('gets a lap after the quiet time, and a control run for its refusals', async () => {
     const { stdout } = await test('logs-out', '--nemesis kill --recovery-timeout 15s');
     expect(stdout).toMatch(/^VALID[^]*HTTP 401 .*it also happens without faults/);
   });
@@ -49,7 +49,7 @@ describe.skipIf(!canSimulate())('a mail service', () => {
       '--nemesis kill --quiet-time 0s --recovery-timeout 5s --at-most median=300ms',
     );
     expect(stdout).toMatch(/^VALID[^]*n1 stayed slow: .*"mail" .*it also happens without faults/);
-    expect(control.slowMs.mail).toBeGreaterThan(400);
+    expect(control.closing['mail false'].medianMs).toBeGreaterThan(400);
   });
 
   it('gets the time to work off a backlog', async () => {

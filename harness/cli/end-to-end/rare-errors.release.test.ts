@@ -29,7 +29,7 @@ describe.skipIf(!canSimulate())('a trial with a rare error', { timeout: 400_000 
 
   it('is a violation if a fault has caused the error', async () => {
     const { exitCode, first } = await campaign('paused');
-    expect(first[0]?.finding?.summary).toMatch(/n1 did not come back.*busy/);
+    expect(first[0]?.finding?.summary).toMatch(/n1 keeps failing calls.*busy/);
     expect(exitCode).toBe(exitCodes.violation);
   });
 });

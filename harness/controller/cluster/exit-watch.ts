@@ -236,11 +236,6 @@ export class ExitWatch {
     return false;
   }
 
-  /** Whether the node's latest exit was a crash, and not its first exit. */
-  keepsCrashing(node: NodeName): boolean {
-    return this.hasCrashed(node) && this.recentExits(node, Infinity) > 1;
-  }
-
   #isCrash(exit: RecordedExit): boolean {
     return excuseExit(exit, this.#state.judgedSoFar()) === undefined;
   }

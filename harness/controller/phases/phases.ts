@@ -6,17 +6,17 @@ import { concat, phases } from '../../generator/order.ts';
 import { during } from '../../generator/parallel.ts';
 import { none } from '../../generator/sources.ts';
 import { onNemesis } from '../../generator/threads.ts';
-import { sleep } from '../../generator/timing.ts';
 import { closingLapsOf, traffic } from './client-traffic.ts';
 import { begin, calm, firstFailover, healing, mainPhase, waitingForStore } from './fault-script.ts';
 import { endingEarly, thenFinalReads, thenQuietTime, thenReadBack, thenScriptReads } from './final-phase.ts';
 import type { ScheduleOptions } from './schedule-options.ts';
+import { warmUp } from './warm-up.ts';
 
 export function runPhases(test: ScheduleOptions): OpGenerator {
   if (test.executor?.replaces === 'run') return test.executor.generator;
   const course = concat(
     // The last, empty phase waits for the call before it.
-    onNemesis(phases(begin('warm-up'), sleep(test.warmUpMs), begin('main'), firstFailover(test), none)),
+    onNemesis(phases(begin('warm-up'), warmUp(test), begin('main'), firstFailover(test), none)),
     mainPhase(test),
     onNemesis(phases(...healing(test), calm(test))),
   );

@@ -29,6 +29,8 @@ export interface ScheduleOptions extends Partial<PlannedAdditions> {
   /** The length of the warm-up and the faults together. The other phases come after it. */
   readonly timeLimitMs: number;
   readonly warmUpMs: number;
+  /** If set, the warm-up goes on until this holds, within a limit. */
+  readonly isWarmedUp?: () => boolean;
   /** The part of the warm-up that does not count toward the time limit. */
   readonly addedWarmUpMs?: number;
   readonly calmMs: number;

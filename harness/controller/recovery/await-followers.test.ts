@@ -1,10 +1,10 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import { type RaftEvent, type RaftMessage, reachedLimit } from '../../../checkers/raft/events.ts';
 import type { StatusSample } from '../../facts/status-lines.ts';
 import { Timeline } from '../../verdict/record/timeline.ts';
 import { awaitFollowers, type Followers } from './await-followers.ts';
-import { positionsInMessages, positionsInStatus } from './positions.ts';
+import { positionsInMessages, positionsInStatus, type SeenPositions } from './positions.ts';
 
 const nemesis = (seconds: number, f: string, value: string | null = null) =>
   (['invoke', 'info'] as const).map(
@@ -25,14 +25,14 @@ const frozen = (seconds: number): number => leaderAt(Math.min(seconds, 5));
 async function waitFor(
   followerAt: (seconds: number) => number | undefined,
   { callsPerSecond, ...more }: Partial<Followers> & { callsPerSecond?: number } = {},
-  role = 'leader',
+  [role, followerRole] = ['leader', 'follower'],
 ) {
   let now = 0;
   const samples: StatusSample[] = [];
   const refresh = async (): Promise<void> => {
     const [stamp, appliedIndex] = [{ time: now, generation: 1, incarnation: 1 }, followerAt(now / 1e9)];
     samples.push({ ...stamp, node: 'n1', role, appliedIndex: leaderAt(now / 1e9) });
-    if (appliedIndex !== undefined) samples.push({ ...stamp, node: 'n2', appliedIndex });
+    if (appliedIndex !== undefined) samples.push({ ...stamp, node: 'n2', role: followerRole, appliedIndex });
   };
   for (; now < 12e9; now += 1e9) await refresh();
   const timer = { now: () => now, sleep: async (ms: number) => void (now += ms * 1e6) };
@@ -44,6 +44,7 @@ async function waitFor(
       finalTimeoutMs: 30_000,
       positions: () => ({ source: 'status', logs: positionsInStatus(samples) }),
       refresh,
+      write: async () => {},
       isAwaited: () => true,
       ...(callsPerSecond !== undefined && { systemCalls: () => (callsPerSecond * now) / 1e9 }),
       ...more,
@@ -68,13 +69,19 @@ it.each([
 
 it.each<[string, Parameters<typeof waitFor>]>([
   ['keeps up', [(seconds) => leaderAt(seconds) - 5]],
-  ['is a witness', [() => 0]],
-  ['was far behind before the faults', [(seconds) => Math.min(seconds, 9)]],
-  ['only copies the log when it starts', [(seconds) => (seconds < 7 ? 0 : 70)]],
+  ['is a witness', [() => 0, {}, ['leader', 'WITNESS']]],
   ['has been removed', [frozen, { isAwaited: () => false }]],
-  ['may count entries of its own', [frozen, {}, 'peer']],
+  ['may count entries of its own', [frozen, {}, ['peer', 'peer']]],
 ])('does not wait for a node that %s', async (_, given) => {
   expect(await waitFor(...given)).toEqual({ lagging: [], unseen: [], seconds: 12 });
+});
+
+it.each<[string, (seconds: number) => number]>([
+  ['has never copied anything', () => 0],
+  ['stopped in the warm-up', (seconds) => leaderAt(Math.min(seconds, 1))],
+  ['only copies the log when it starts', (seconds) => (seconds < 7 ? 0 : 70)],
+])('reports a node that %s', async (_, followerAt) => {
+  expect((await waitFor(followerAt)).lagging).toMatchObject([{ node: 'n2', owed: 100 }]);
 });
 
 it.each<[string, (seconds: number) => number | undefined]>([
@@ -129,6 +136,22 @@ function recorded(length: number, acknowledging: number, cutOffReason?: string):
 it('neither passes nor convicts a node that no longer acknowledges anything', async () => {
   const atEnd = await waitFor(frozen, recorded(13, 6));
   expect(atEnd).toMatchObject({ lagging: [], unseen: [{ node: 'n2', source: 'messages' }] });
+});
+
+it('makes one more write, which a follower with an unseen snapshot acknowledges', async () => {
+  const write = vi.fn(async () => {});
+  const atEnd = await waitFor(frozen, {
+    write,
+    positions: () => recorded(13, write.mock.calls.length === 0 ? 6 : 13).positions?.() as SeenPositions,
+  });
+  expect(atEnd).toMatchObject({ lagging: [], unseen: [] });
+  expect(write).toHaveBeenCalledOnce();
+});
+
+it('makes no write for a follower that shows its index, since that might repair it', async () => {
+  const write = vi.fn(async () => {});
+  const { lagging } = await waitFor(frozen, { write });
+  expect([lagging.length, write.mock.calls.length]).toEqual([1, 0]);
 });
 
 it.each([

@@ -18,6 +18,8 @@ export interface Followers {
   readonly positions: () => SeenPositions;
   /** Asks the nodes for their positions. */
   readonly refresh: () => Promise<void>;
+  /** Makes one more write, outside of the history. */
+  readonly write: () => Promise<void>;
   readonly isAwaited: (node: string) => boolean;
 }
 
@@ -33,6 +35,9 @@ interface Progress {
   readonly lags: readonly Lag[];
 }
 
+/** The share of the final timeout after which a silent follower gets a write. */
+const silentShare = 0.25;
+
 const nobody: FollowersAtEnd = { lagging: [], unseen: [] };
 
 /** Returns no node if it is interrupted. */
@@ -40,11 +45,11 @@ export async function awaitFollowers(followers: Followers, signal: AbortSignal):
   const { timeline, clock, timer, finalTimeoutMs, isAwaited } = followers;
   if (timeline.healIndex === Infinity) return nobody;
   const healedAt = timeline.history.time(timeline.healIndex);
-  const warmUpEndsAt = Math.min(timeline.timeOf('main'), healedAt);
   let progress: Progress | undefined;
+  let hasWritten = false;
   while (!signal.aborted) {
     const seen = followers.positions();
-    const lags = lagsIn(seen, { warmUpEndsAt, healedAt }).filter(({ node }) => isAwaited(node));
+    const lags = lagsIn(seen, healedAt).filter(({ node }) => isAwaited(node));
     if (lags.length === 0) return nobody;
     if (seen.cutOffReason !== undefined) return { lagging: [], unseen: asUnseen(lags, seen) };
     const [now, calls] = [clock.now(), followers.systemCalls?.()];
@@ -54,6 +59,13 @@ export async function awaitFollowers(followers: Followers, signal: AbortSignal):
     const spent = calls === undefined ? undefined : { waitedMs, systemCalls: calls - progress.systemCalls };
     const leftMs = catchUpWaitMs(finalTimeoutMs, spent) - waitedMs;
     if (leftMs <= 0) return atEndOfWait(lags, seen, progress.time, now);
+    // A follower may have caught up by a snapshot that went unseen, and only an entry after that gets a reply with an index.
+    const silentSince = progress.time;
+    const isSilent = seen.source === 'messages' && lags.some(({ seenAt }) => seenAt <= silentSince);
+    if (isSilent && !hasWritten && waitedMs >= silentShare * finalTimeoutMs) {
+      hasWritten = true;
+      await followers.write();
+    }
     const pauseMs = Math.min(leftMs, (pauseShare * (now - healedAt)) / nanosPerMs);
     await timer.sleep(Math.max(1, Math.ceil(pauseMs)), signal);
     if (!signal.aborted) await followers.refresh();

@@ -7,17 +7,11 @@ import { logTail } from '../../core/crash-logs/process-log.ts';
 import type { Node } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { nanosPerMs, type Timer } from '../../core/time/clock.ts';
-import { type LapSize } from '../../facts/lap-size.ts';
+import { isSampleComplete, type LapSize } from '../../facts/lap-size.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
 import type { FaultOutcome } from '../../nemesis/nemesis.ts';
 import { failed, skipped } from '../../nemesis/outcomes.ts';
-import {
-  awaitsCalls,
-  hasRecovered,
-  isSampleComplete,
-  pendingAtEnd,
-  stalledWrite,
-} from '../../verdict/live.ts';
+import { awaitsCalls, hasRecovered, isDeclined, pendingAtEnd, stalledWrite } from '../../verdict/live.ts';
 import { type RestartableCluster, readOnlyRestarter } from './restart-read-only.ts';
 
 const pollMs = 50;
@@ -32,14 +26,13 @@ interface Cluster extends RestartableCluster {
   readonly opTimeoutMs: number;
   /** At least this many laps follow the timeout, unless the system is down or a node has exited. */
   readonly extraLaps: number;
-  readonly knownErrors: readonly string[];
   /** Whether a crash has already decided the run. An accepted one has not. */
   readonly hasCrashed: () => boolean;
 }
 
 /** `observe` must receive every event of the history. */
 export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & { observe(op: Op): void } {
-  const { clock, timer, opTimeoutMs, knownErrors } = cluster;
+  const { clock, timer, opTimeoutMs } = cluster;
   const restartIfReadOnly = readOnlyRestarter(cluster);
   const open = new Map<Process, number>();
   /** The calls of the current lap, and the index at which it began. */
@@ -90,23 +83,17 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
   function outcomeOfLap(startedAt: number): FaultOutcome {
     const run = cluster.judgedSoFar();
     const { plan, timeline } = run;
-    const { gone, keepsCrashing } = cluster.facts();
-    const facts = {
-      gone,
-      keepsCrashing: keepsCrashing && timeline.hasExitAfterHeal,
-      to: timeline.history.length,
-    };
-    const lap = timeline.lapAt(from, { ...facts, knownErrors });
+    const facts = { gone: cluster.gone(), to: timeline.history.length };
+    const lap = timeline.lapAt(from, facts);
     const isStall = stalledWrite(lap, run) !== undefined;
-    if (cluster.hasCrashed())
-      return skipped('a node crashed', { afterCrash: true, ...(isStall && { crashed: true }) });
+    if (cluster.hasCrashed()) return skipped('a node crashed', isStall ? { crashed: true } : {});
     const timeoutMs = cluster.timeoutMs();
     const since = timeline.recoveringSince(lap, isStall);
     const ms = Math.round((clock.now() - since) / nanosPerMs);
     // However long a lap takes, the system has the whole timeout before one counts against it.
     const isOverdue = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
     if (isOverdue || sampledLaps > 0) sampledLaps++;
-    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, knownErrors }) };
+    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps }) };
     // Growing pauses save calls, and let idle connections close, so that the next lap may reach other workers.
     const notYet = again('not yet', Math.min(ms / 4, timeoutMs - ms));
     isDown = isStall && isOverdue;
@@ -119,8 +106,10 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     const { hasVirtualTime } = traitsOf(plan.environment);
     if (!isSampleComplete(sampledLaps * size.calls, ms - timeoutMs, hasVirtualTime)) return notYet;
     const { lost } = pendingAtEnd({ ...lap, sampledLaps }, run);
-    isDown = lost.some(({ partial, refusal }) => (partial ?? refusal) === undefined);
-    return lost.some(({ rise }) => rise?.isClear !== false) ? notRecovered(cluster, evidence) : recovered;
+    isDown = lost.some(({ of, example }) => of === 'service' && !isDeclined(example, plan));
+    // A control run may yet excuse refusals, so the other checks of the end must go on.
+    const hasFailed = isDown || lost.some(({ example }) => example.ending === 'error');
+    return hasFailed ? notRecovered(cluster, evidence) : recovered;
   }
 }
 
@@ -133,7 +122,7 @@ function notRecovered(cluster: Cluster, evidence: FaultOutcome['evidence']): Fau
   const lastLines = Object.fromEntries(
     cluster.nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]),
   );
-  return failed(`the laps did not do as well as the warm-up within ${timeoutMs} ms`, {
+  return failed(`the system did not serve its calls within ${timeoutMs} ms`, {
     ...evidence,
     timeoutMs,
     lastLines,

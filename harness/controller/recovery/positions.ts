@@ -32,6 +32,11 @@ function showsSharedLog(sample: StatusSample): boolean {
   return isLeader(sample) || sample.commitIndex !== undefined || sample.hash !== undefined;
 }
 
+/** Such a member votes, and keeps no data. */
+function isWitness({ role = '' }: StatusSample): boolean {
+  return /witness|arbiter/i.test(role);
+}
+
 export function positionsInStatus(samples: readonly StatusSample[]): readonly LogPositions[] {
   const logs: LogPositions[] = [];
   for (const group of Map.groupBy(samples, (sample) => sample.group).values()) {
@@ -43,7 +48,7 @@ export function positionsInStatus(samples: readonly StatusSample[]): readonly Lo
     const positions: NodePosition[] = [];
     for (const sample of group) {
       const { node, time, [field]: index } = sample;
-      if (index !== undefined)
+      if (index !== undefined && !isWitness(sample))
         positions.push({ node, time, index, isCommitted: true, isLeading: isLeader(sample) });
     }
     if (positions.length > 0) logs.push(positions);

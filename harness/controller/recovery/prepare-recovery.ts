@@ -1,4 +1,4 @@
-// Connects the closing laps to a running test.
+// Connects the waits of the warm-up and the closing laps to a running test.
 
 import { clockErrorMs, maxClockErrorMs } from '../../../checkers/faults/clock-error.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
@@ -8,7 +8,7 @@ import { adds } from '../../facts/additions.ts';
 import { lapSize } from '../../facts/lap-size.ts';
 import type { NamedNemesis } from '../../nemesis/compose.ts';
 import { killIfAlive } from '../../nemesis/process/start-process.ts';
-import { isStalled, readsToRepeat } from '../../verdict/live.ts';
+import { isStalled, isWarmedUp, readsToRepeat } from '../../verdict/live.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ScheduleOptions } from '../phases/schedule-options.ts';
 import { awaitRecovery } from './await-recovery.ts';
@@ -16,7 +16,7 @@ import { awaitRecovery } from './await-recovery.ts';
 export interface Recovery {
   /** Absent if the run does not wait for a stalled cluster. */
   readonly laps?: NamedNemesis;
-  readonly schedule: Pick<ScheduleOptions, 'lap' | 'isStalled' | 'failedReads'> & {
+  readonly schedule: Pick<ScheduleOptions, 'lap' | 'isWarmedUp' | 'isStalled' | 'failedReads'> & {
     readonly extraMs: () => number;
   };
   observe(op: Op): void;
@@ -31,11 +31,11 @@ export function prepareRecovery(
   const { plan, environment, time: timer, state, exits } = cluster;
   const { nodes } = environment;
   // A trial of the built-in register has no recovery plan, and fixed deadlines.
-  const extraMs = () =>
-    (plan.recovery ?? plan.returnTimeoutMs) === undefined
-      ? 0
-      : Math.min(maxClockErrorMs, clockErrorMs(state.history()));
-  if (plan.recovery === undefined) return { schedule: { extraMs }, observe() {} };
+  if ((plan.recovery ?? plan.returnTimeoutMs) === undefined)
+    return { schedule: { extraMs: () => 0 }, observe() {} };
+  const extraMs = () => Math.min(maxClockErrorMs, clockErrorMs(state.history()));
+  const waits = { extraMs, isWarmedUp: () => isWarmedUp(state.judgedSoFar(), plan.workload.required) };
+  if (plan.recovery === undefined) return { schedule: waits, observe() {} };
   const { timeoutMs } = plan.recovery;
   const lap = lapSize(plan.summary);
   const laps = awaitRecovery(lap, {
@@ -45,12 +45,8 @@ export function prepareRecovery(
     opTimeoutMs: plan.summary.opTimeoutMs,
     timeoutMs: () => timeoutMs + extraMs(),
     extraLaps: plan.extraLaps ?? 0,
-    knownErrors: plan.backgroundErrors ?? [],
     judgedSoFar: () => state.judgedSoFar(),
-    facts: () => ({
-      gone: nodes.map(({ name }) => name).filter(isGone),
-      keepsCrashing: nodes.some(({ name }) => exits.keepsCrashing(name)),
-    }),
+    gone: () => nodes.map(({ name }) => name).filter(isGone),
     hasCrashed: () => exits.hasNewCrash,
     async restart(name) {
       const node = nodes.find((each) => each.name === name) as Node;
@@ -60,5 +56,9 @@ export function prepareRecovery(
   });
   const withoutLaps = !adds(plan.summary, 'laps') && { isStalled: () => isStalled(state.judgedSoFar()) };
   const failedReads = () => readsToRepeat(state.judgedSoFar());
-  return { laps, schedule: { lap, extraMs, failedReads, ...withoutLaps }, observe: (op) => laps.observe(op) };
+  return {
+    laps,
+    schedule: { ...waits, lap, failedReads, ...withoutLaps },
+    observe: (op) => laps.observe(op),
+  };
 }

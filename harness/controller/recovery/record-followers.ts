@@ -12,18 +12,20 @@ import type { Observers } from '../observers/observers.ts';
 import type { RunningTest } from '../state/running-test.ts';
 import { awaitFollowers } from './await-followers.ts';
 import { positionsInMessages, positionsInStatus, type SeenPositions } from './positions.ts';
+import { type Clients, repeatWrite } from './repeat-write.ts';
 
 interface Operations {
   /** The clock of the history. */
   readonly clock: Clock;
   readonly extraMs: () => number;
+  readonly clients: Clients;
   readonly lifecycle: Pick<NodeLifecycle, 'isGone'>;
 }
 
 export async function recordFollowers(
   { plan, time, state }: RunningTest,
   { raft, status }: Observers,
-  { clock, extraMs, lifecycle }: Operations,
+  { clock, extraMs, clients, lifecycle }: Operations,
 ): Promise<void> {
   const sampler = status.sampler();
   const { declaresRaft } = plan.summary;
@@ -51,6 +53,7 @@ export async function recordFollowers(
       systemCalls: systemCalls && (() => systemCalls() + raft.sentBytes() / bytesPerSystemCall),
       positions,
       refresh: async () => sampler?.sampleAgain(),
+      write: () => repeatWrite(run, clients, time.timers),
       isAwaited: (node) => owing.includes(node) && !lifecycle.isGone(node),
     },
     state.end.signal,

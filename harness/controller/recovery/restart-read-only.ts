@@ -4,7 +4,7 @@ import type { NodeName } from '../../core/environment.ts';
 import { type Clock, nanosPerMs } from '../../core/time/clock.ts';
 import type { FaultOutcome } from '../../nemesis/nemesis.ts';
 import type { JudgedRun } from '../../verdict/check-run.ts';
-import { type Lap, readOnlyNodes } from '../../verdict/live.ts';
+import { readOnlyNodes } from '../../verdict/live.ts';
 
 /** The share of the recovery timeout in which the store may become writable by itself. It must recover in the rest. */
 const waitedShare = 0.25;
@@ -15,7 +15,8 @@ export interface RestartableCluster {
   /** The recovery timeout. */
   readonly timeoutMs: () => number;
   readonly judgedSoFar: () => JudgedRun;
-  readonly facts: () => Pick<Lap, 'gone' | 'keepsCrashing'>;
+  /** The nodes that have crashed, or need not come back. */
+  readonly gone: () => readonly NodeName[];
   readonly restart: (node: NodeName) => Promise<void>;
 }
 
@@ -26,7 +27,7 @@ export function readOnlyRestarter(
   let hasRestarted = false;
   return async (from) => {
     const { plan, timeline } = cluster.judgedSoFar();
-    const lap = timeline.lapAt(from, { ...cluster.facts(), to: timeline.history.length });
+    const lap = timeline.lapAt(from, { gone: cluster.gone(), to: timeline.history.length });
     const waitedMs = (cluster.clock.now() - timeline.recoveringSince(lap, false)) / nanosPerMs;
     if (hasRestarted || lap.isLate || waitedMs < waitedShare * cluster.timeoutMs()) return {};
     const nodes = readOnlyNodes(lap, plan, timeline);

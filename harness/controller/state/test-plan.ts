@@ -87,8 +87,6 @@ export interface TestPlan {
   readonly avoidRefusals?: boolean;
   /** The number of closing laps after the recovery timeout, even if the system has recovered. */
   readonly extraLaps?: number;
-  /** As JSON, the calls and errors of runs without faults. */
-  readonly backgroundErrors?: readonly string[];
   /** The first violation ends the run. */
   readonly failFast?: boolean;
   /** With `failFast`: checks operations during the run. Absent if the workload's checker needs the whole history. */

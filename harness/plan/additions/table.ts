@@ -116,7 +116,7 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
     needs: ({ config, system }) => config.failFast && hasConsensusChecks(system),
   },
   'control-run': {
-    about: 'a run without faults, if only the end of the test shows a failure',
+    about: 'a run without faults, if the test ends with more refusals or slower calls',
     needs: ({ environment }) => environment.attached === undefined,
   },
   rerun: {

@@ -181,7 +181,7 @@ const flags: Readonly<
   'start-timeout': ['--start-timeout 3m', { setUpMs: 180_000 }],
   'recovery-timeout': ['--recovery-timeout 2m', { recovery: { timeoutMs: 120_000 } }],
   'extra-laps': ['--extra-laps 6', { extraLaps: 6 }],
-  'background-errors': ['--background-errors ["busy"]', { backgroundErrors: ['busy'] }],
+  'background-errors': ['--background-errors ["busy"]', { summary: { backgroundErrors: ['busy'] } }],
   'final-timeout': ['--final-timeout 2m', { finalMs: 120_000 }],
   'quiet-time': ofActions,
   out: ['--out x', { directory: 'x' }],

@@ -3,7 +3,7 @@
 import type { Check } from '../outcomes/check.ts';
 import { checkAbsentKeys } from './adapter/absent-keys.ts';
 import { checkSettings } from './adapter/settings.ts';
-import { checkControl } from './control/control.ts';
+import { checkControl } from './control.ts';
 import { checkCosts } from './costs.ts';
 import { checkAdditions } from './coverage/additions.ts';
 import { checkAim } from './coverage/aim.ts';

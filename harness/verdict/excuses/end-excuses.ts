@@ -11,17 +11,14 @@ function ifControlIs(answer: ControlAnswer['answer']): Rule<EndFailure> {
   };
 }
 
-export const withoutFaults = {
+const withoutFaults = {
   id: 'without-faults',
   level: 'warning',
   text: {
-    what:
-      'Errors after the quiet time, a call that keeps failing in part or stays slow, an action that is always ' +
-      'refused, a property that one node never answers, and a node that lacks writes',
+    what: 'More refusals than in the warm-up, if the adapter declares them, and calls that stay slow',
     nodes: 'Every node',
-    howLong:
-      'If the run had no fault and no exit, or is not clearly worse than its control run, also before any exit there',
-    why: 'Sessions expire, caches are stale, and a system slows down as its data grows.',
+    howLong: 'If the run had no fault and no exit, or is not clearly worse than its control run',
+    why: 'Stock runs out, and a system throttles or slows down as its data grows.',
   },
   endFailure: ifControlIs('same'),
 } as const satisfies Excuse;
@@ -31,12 +28,10 @@ const unclearControl = {
   level: 'detail',
   effect: 'stall',
   text: {
-    what: 'What `without-faults` would excuse, answering every call with an error, and a missed deadline',
+    what: 'What `without-faults` would excuse, refusing every write, and a missed deadline',
     nodes: 'Every node',
-    howLong:
-      'If the control run has too few calls, or fails after an exit. Also if it refuses every call too, ' +
-      'is even later, or if no node ever returned a write to another',
-    why: 'A restart, a quota or a slow timer would have the same effect.',
+    howLong: 'If the control run has a violation of its own, refuses every write too, or is even later',
+    why: 'A crash, a quota or a slow timer would have the same effect.',
   },
   endFailure: ifControlIs('unclear'),
 } as const satisfies Excuse;

@@ -1,15 +1,16 @@
-// What the same test without faults shows about a failure at the end of a run.
+// What the same test without faults shows about refusals and slowness at the end of a run. No other failure is compared.
 
-import type { Control, ControlSample } from '../../facts/recorded-facts.ts';
-import { shareOf, type Tally } from '../../facts/tally.ts';
+import { type Doubt, doubtsOf, waitsOf } from '../../../checkers/actions/doubts.ts';
+import { actions } from '../../../checkers/actions/steps.ts';
+import type { Control } from '../../facts/recorded-facts.ts';
 import { quotaAdvice } from '../record/added-keys-advice.ts';
+import { kindOfCall } from '../record/ended-calls.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
-import { sharesNoWrite } from '../record/shared-writes.ts';
-import { isFarMore } from '../record/stale-replicas.ts';
-import { minSampleCalls, type Rise } from './compare-laps.ts';
 import type { EndFailure } from './end-failure.ts';
-import { provenErrors, suspectErrors } from './errors.ts';
+import { recentCalls } from './pending.ts';
+import { isClearlyOver, maxRefusedShare } from './shares.ts';
 import { isFarSlower } from './slowdowns.ts';
+import { measureUsualCalls } from './usual-calls.ts';
 
 /** `same`: the faults did not cause the failure. `unclear`: they may have. `missing`: only a control run could tell. */
 export interface ControlAnswer {
@@ -24,88 +25,51 @@ const missing: ControlAnswer = {
   reason: 'no control run shows whether it also happens without faults',
 };
 const unclear = (reason: string): ControlAnswer => ({ answer: 'unclear', reason });
-const onlyAfterExit = (node = 'a node'): ControlAnswer =>
-  unclear(
-    `the control run ends the same way, but ${node} exited in it, so a restart may be the cause; keep ${node} from exiting`,
-  );
 
-/** A control run can excuse only these. It can make the other failures unknown. */
-const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind === 'stale' || kind === 'slow';
+/** For a run without faults. */
+export function measureControl(run: JudgedRun): Control {
+  const { plan, timeline } = run;
+  const laps = timeline.lastLaps.map((lap) => {
+    const usual = measureUsualCalls(recentCalls(timeline.sampleStart(lap), lap, run));
+    return [lap.isLate ? 'late' : 'closing', usual] as const;
+  });
+  if (plan.checker?.checker !== actions) return Object.fromEntries(laps);
+  const refused = doubtsOf(timeline.history, plan.checker).filter(({ isRefused }) => isRefused);
+  return {
+    ...Object.fromEntries(laps),
+    refusedSteps: refused.map(({ signature }) => signature),
+    waits: waitsOf(timeline.history, plan.checker),
+  };
+}
 
 /** Undefined if the failure stands. */
 export function askControl(failure: EndFailure, run: JudgedRun): ControlAnswer | undefined {
-  const { control, plan, timeline } = run;
-  // Such a run is its own control run.
-  if (isSymptom(failure) && !timeline.isDisturbed) return sameUnlessUnreplicated(failure, run);
-  if (control === undefined && !plan.isAttached) return failure.kind === 'hang' ? undefined : missing;
-  if (control === undefined || control.isPartial) return isSymptom(failure) ? missing : undefined;
-  if (failure.kind === 'deadline') return compareWait(failure, control);
-  return compareAroundExit(failure, control, run);
-}
-
-/**
- * A failure stands if the control run's end lacks it. If that end followed an exit, it excuses nothing by itself, because the restart
- * may have caused the failure as a fault would. The calls before the exit must then show it too.
- */
-function compareAroundExit(failure: EndFailure, control: Control, run: JudgedRun): ControlAnswer | undefined {
-  const { rise, slowdown } = failure;
-  const { afterExit } = control;
-  const undisturbed = compare(failure, control, run);
-  const laps = afterExit?.calls?.[lapsOf(failure)];
-  if (afterExit === undefined || (rise !== undefined && laps === undefined)) return undisturbed;
-
-  const isUnmeasured = slowdown !== undefined && afterExit.slowMs?.[slowdown.f] === undefined;
-  if (isUnmeasured) return missing;
-  if (compare(failure, afterExit, run) === undefined) return undefined;
-  if (undisturbed === same) return same;
-  // Even laps without any error may be unable to prove this one.
-  const flawless = (laps ?? []).map((service) => ({ ...service, errors: {} }));
-  return (rise && compareRise(rise, flawless)) ?? onlyAfterExit(afterExit.node);
-}
-
-function compare(failure: EndFailure, sample: ControlSample, run: JudgedRun): ControlAnswer | undefined {
-  if (failure.rise !== undefined) return compareRise(failure.rise, comparedLaps(failure, sample));
-  if (!isInSample(failure, sample)) return undefined;
-  if (failure.kind === 'outage') return mayBeQuota(run);
-  return isSymptom(failure) ? sameUnlessUnreplicated(failure, run) : undefined;
-}
-
-const lapsOf = ({ isLate }: Pick<EndFailure, 'isLate'>) => (isLate ? 'late' : 'closing');
-
-export function comparedLaps(failure: Pick<EndFailure, 'isLate'>, sample: ControlSample | undefined): Tally {
-  return sample?.calls?.[lapsOf(failure)] ?? [];
-}
-
-/** Undefined if the error is clearly more frequent than in `baseline`, which is a control run's sample. */
-export function compareRise({ error, sample }: Rise, baseline: Tally): ControlAnswer | undefined {
-  if (provenErrors(sample, baseline).includes(error)) return undefined;
-  if (!suspectErrors(sample, baseline).includes(error)) return same;
-  const calls = Math.min(shareOf(sample).calls, shareOf(baseline).calls);
-  return calls < minSampleCalls
-    ? unclear('too few calls were made to show whether the faults caused the error; raise --rate')
-    : { answer: 'same', reason: 'it is too rare to show that the faults caused it' };
-}
-
-function isInSample({ signature, share = 1, slowdown }: EndFailure, sample: ControlSample): boolean {
-  if (slowdown !== undefined) {
-    const controlMs = sample.slowMs?.[slowdown.f];
-    return controlMs !== undefined && !isFarSlower(slowdown.ms, controlMs);
-  }
-  const controlShare = sample.errorShares[signature];
-  return (
-    sample.failures.includes(signature) || (controlShare !== undefined && !isFarMore(share, controlShare))
+  const { kind, refused, slowdown, doubt } = failure;
+  if ((refused ?? slowdown ?? doubt?.wait) === undefined && doubt?.isRefused !== true) return undefined;
+  // Only a deadline's control run waits longer than the run did.
+  const isOwnControl = !run.timeline.isDisturbed && doubt?.wait === undefined;
+  const control = isOwnControl ? measureControl(run) : run.control;
+  if (control === undefined && !run.plan.isAttached) return missing;
+  if (doubt?.wait !== undefined) return compareWait(doubt, control);
+  if (control === undefined || control.isPartial) return kind === 'outage' ? undefined : missing;
+  if (!isUsual(failure, control)) return undefined;
+  if (kind === 'outage') return mayBeQuota(run);
+  if (control.violation === undefined) return same;
+  return unclear(
+    `the control run ends the same way, but may do so after its own violation: ${control.violation}`,
   );
 }
 
-/** A store that never passes a write on may not replicate at all, or only on a slow timer. */
-function sameUnlessUnreplicated({ kind }: EndFailure, run: JudgedRun): ControlAnswer {
-  const { roles, nodes, allow = [] } = run.plan;
-  const mustReplicate = roles === undefined && nodes.length > 1 && !allow.includes('stale');
-  return kind === 'stale' && mustReplicate && sharesNoWrite(run)
-    ? unclear('replication may only be slow, although no node ever returned what was written to another')
-    : same;
+function isUsual({ isLate, refused, slowdown, doubt }: EndFailure, control: Control): boolean {
+  const usual = (isLate ? control.late : control.closing) ?? {};
+  if (refused !== undefined)
+    return !isClearlyOver(refused, maxRefusedShare(usual[refused.kind]?.refusedShare));
+  if (slowdown === undefined) return control.refusedSteps?.includes(doubt?.signature ?? '') === true;
+  const usualMs = usual[kindOfCall(slowdown.example)]?.medianMs;
+  return usualMs !== undefined && !isFarSlower(slowdown.ms, usualMs);
 }
 
+/** A store that accepts no write does not pass, even if it is right to refuse them. */
 function mayBeQuota({ timeline }: JudgedRun): ControlAnswer {
   const reason =
     'the load alone has the same effect, as with a quota; raise that limit, or lower --rate or --time-limit';
@@ -113,8 +77,8 @@ function mayBeQuota({ timeline }: JudgedRun): ControlAnswer {
 }
 
 /** Work that took even longer without faults may wait for a slow timer. */
-function compareWait({ signature, wait }: EndFailure, control: Control): ControlAnswer | undefined {
-  const { totalMs = 0, unchangedMs = 0 } = control.waits?.[signature] ?? {};
+function compareWait({ signature, wait }: Doubt, control: Control | undefined): ControlAnswer | undefined {
+  const { totalMs = 0, unchangedMs = 0 } = control?.waits?.[signature] ?? {};
   if (wait === undefined || totalMs <= wait.totalMs || unchangedMs < wait.unchangedMs) return undefined;
   // A restart may set a timer back, so the advice leaves a margin.
   return unclear(

@@ -1,19 +1,17 @@
-// The failures that a control run is asked about.
+// What can be wrong at the end of a run.
 
-import type { Wait } from '../../../checkers/actions/doubts.ts';
-import type { Loss } from './lost-services.ts';
+import type { Doubt } from '../../../checkers/actions/doubts.ts';
+import type { Share } from './shares.ts';
 import type { Slowdown } from './slowdowns.ts';
 
-/** Something that is wrong at the end of a run, and that its load or its length may explain. */
-export interface EndFailure extends Pick<Loss, 'rise'> {
-  /** `errors`: some calls fail, or a property no longer completes. In an `outage`, unlike a `hang`, all calls get replies. */
-  readonly kind: 'errors' | 'stale' | 'slow' | 'outage' | 'hang' | 'deadline';
-  readonly signature: string;
-  /** The share of the writes that a node lacks. */
-  readonly share?: number | undefined;
+/** Only a failure with `refused`, a `slowdown` or a `doubt` may be due to the run's load or length. */
+export interface EndFailure {
+  /** `errors`: some calls fail, or a property does not complete. In an `outage`, no call of some kind is answered. */
+  readonly kind: 'errors' | 'stale' | 'slow' | 'outage';
   /** It is in the laps after the quiet time. */
   readonly isLate?: boolean | undefined;
-  readonly slowdown?: Slowdown | undefined;
-  /** For a deadline. */
-  readonly wait?: Wait | undefined;
+  /** The calls of one kind that ended with a refusal. */
+  readonly refused?: (Share & { readonly kind: string }) | undefined;
+  readonly slowdown?: Slowdown;
+  readonly doubt?: Doubt;
 }

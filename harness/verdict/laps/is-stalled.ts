@@ -5,24 +5,23 @@ import { callsBetween } from '../record/ended-calls.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
 import { pendingSince } from './pending.ts';
 
-type Run = Pick<JudgedRun, 'plan' | 'timeline'>;
-
 /** A store may accept a few writes after a restart, and then hang. */
 const minRelapseMs = 500;
 
 /** For a run that has healed its faults. */
-export function isStalled(run: Run): boolean {
+export function isStalled(run: JudgedRun): boolean {
   return acceptsNoWrites(run) || (run.plan.lapCalls !== undefined && lacksNode(run));
 }
 
-function acceptsNoWrites({ timeline }: Run): boolean {
+function acceptsNoWrites({ timeline }: JudgedRun): boolean {
   const lastWriteAt = timeline.lastWriteAt(timeline.history.length);
   const isHealed = lastWriteAt > timeline.history.time(timeline.healIndex);
   return lastWriteAt > -Infinity && (!isHealed || timeline.stalledAtEndMs >= minRelapseMs);
 }
 
 /** Whether a node that served before the faults is silent now, or fails every call of some kind. */
-function lacksNode({ plan, timeline }: Run): boolean {
+function lacksNode(run: JudgedRun): boolean {
+  const { plan, timeline } = run;
   const { history, healIndex, baselineEnd } = timeline;
   const answering = (from: number, to: number): ReadonlySet<string> =>
     new Set(
@@ -32,8 +31,6 @@ function lacksNode({ plan, timeline }: Run): boolean {
     );
   const back = answering(healIndex, history.length);
   if ([...answering(0, baselineEnd)].some((node) => !back.has(node))) return true;
-  const sinceHeal = timeline.lapAt(healIndex, { to: history.length, gone: [], keepsCrashing: false });
-  return pendingSince(healIndex, sinceHeal, { plan, timeline }).lost.some(
-    ({ partial }) => partial === undefined,
-  );
+  const sinceHeal = timeline.lapAt(healIndex, { to: history.length, gone: [] });
+  return pendingSince(healIndex, sinceHeal, run).lost.some(({ of }) => of === 'service');
 }

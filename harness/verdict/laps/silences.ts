@@ -1,19 +1,21 @@
-// Finds the services that answer nothing. As many nodes as served a kind of call in the warm-up must serve it again, so a new leader or a
-// standby may take over. Pure.
+// Finds the nodes that answer none of a kind of call. As many nodes as served it in the warm-up must serve it again, so a new leader or a
+// standby may take over.
 
-import { type CountedCall, isAnswered, type Service } from '../../facts/tally.ts';
+import { kindOfCall } from '../record/ended-calls.ts';
+import type { Loss } from './losses.ts';
+import { type CountedCall, isAnswered } from './read-laps.ts';
 
 /** For the calls to the nodes of one role. */
-export function silentServices(
-  now: readonly CountedCall[],
-  warmUp: readonly CountedCall[],
-): readonly Service[] {
-  return [...Map.groupBy(now, ({ call }) => call)].flatMap(([call, own]) => {
-    const served = servingNodes(warmUp.filter((each) => each.call === call));
-    const called = nodesOf(own);
+export function silentServices(now: readonly CountedCall[], warmUp: readonly CountedCall[]): readonly Loss[] {
+  return [...Map.groupBy(now, kindOfCall)].flatMap(([kind, own]) => {
+    const served = servingNodes(warmUp.filter((call) => kindOfCall(call) === kind));
     const answering = nodesOf(own.filter(isAnswered));
     if (answering.size >= served.size) return [];
-    return [...served.intersection(called).difference(answering)].map((node) => ({ node, call }));
+    return [...served.difference(answering)].flatMap((node) => {
+      const failed = own.filter((call) => call.node === node);
+      const [example, calls] = [failed.at(-1), failed.length];
+      return example === undefined ? [] : ({ of: 'service', example, failures: calls, calls } as const);
+    });
   });
 }
 

@@ -2,17 +2,16 @@
 
 import { quantiles } from '../../../checkers/quantiles.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
+import type { UsualCalls } from '../../facts/recorded-facts.ts';
 import { isAnswer } from '../record/call-errors.ts';
 import { type Ended, kindOfCall } from '../record/ended-calls.ts';
-import type { ReadCall } from './read-laps.ts';
 
 /** A new leader or a cold cache may cost this much. */
 const allowed = { factor: 5, extraMs: 100 };
 
-/** The median latency of a kind of call on its slowest node. */
-export interface Median {
-  readonly node: string;
-  readonly f: string;
+/** The median latency of a kind of call on its slowest node, with one of those calls. */
+interface Median {
+  readonly example: Ended;
   readonly ms: number;
 }
 
@@ -21,31 +20,25 @@ export type Slowdown = Median & { readonly usualMs: number };
 
 /** `limitMs` is the median that the user accepts. */
 export function slowdownsOf(
-  warmUp: readonly ReadCall[],
-  recent: readonly ReadCall[],
+  calls: readonly Ended[],
+  usual: UsualCalls,
   limitMs: number = 0,
 ): readonly Slowdown[] {
-  const before = mediansOf(warmUp);
-  return [...mediansOf(recent)].flatMap(([kind, median]) => {
-    const usualMs = before.get(kind)?.ms;
-    const isSlow = usualMs !== undefined && isFarSlower(median.ms, usualMs) && median.ms > limitMs;
-    return isSlow ? { ...median, usualMs } : [];
+  return [...Map.groupBy(calls, kindOfCall)].flatMap(([kind, own]) => {
+    const [median, usualMs] = [slowestMedian(own), usual[kind]?.medianMs];
+    if (median === undefined || usualMs === undefined) return [];
+    return isFarSlower(median.ms, usualMs) && median.ms > limitMs ? { ...median, usualMs } : [];
   });
 }
 
-/** By kind of call. */
-export function mediansOf(calls: readonly ReadCall[]): ReadonlyMap<string, Median> {
-  const byKind = Map.groupBy(calls.map(({ op }) => op).filter(isAnswer), kindOfCall);
-  return new Map(byKind.entries().map(([kind, own]) => [kind, slowestNode(own)]));
-}
-
-function slowestNode(calls: readonly Ended[]): Median {
-  const medians = [...Map.groupBy(calls, ({ node }) => node)].map(([node, own]) => {
+/** Undefined if no call was answered. */
+export function slowestMedian(calls: readonly Ended[]): Median | undefined {
+  const medians = [...Map.groupBy(calls.filter(isAnswer), ({ node }) => node).values()].map((own) => {
     const times = own.map(({ nanos }) => nanos / nanosPerMs);
     const [ms = 0] = quantiles(times, [0.5]);
-    return { node, f: (own[0] as Ended).f, ms: Math.round(ms) };
+    return { example: own[0] as Ended, ms: Math.round(ms) };
   });
-  return medians.reduce((slowest, each) => (each.ms > slowest.ms ? each : slowest));
+  return medians.sort((a, b) => b.ms - a.ms)[0];
 }
 
 export function isFarSlower(ms: number, usualMs: number): boolean {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
-import { countedCallsOf } from '../laps/read-laps.ts';
+import { countCalls } from '../laps/read-laps.ts';
 import { findAbsentKeyErrors } from './absent-key-errors.ts';
 import { callsBetween } from './ended-calls.ts';
-import type { Timeline } from './timeline.ts';
+import { judgedRun } from './judged-run.ts';
 
 const plan = {
   additions: ['mixed-deletes'],
@@ -59,7 +59,8 @@ it('laps count such an error as an answer, but only in a test with mixed deletes
   );
   const errorsUnder = (tested: JudgedPlan) => {
     const calls = callsBetween(history, tested, 0, Infinity);
-    return countedCallsOf(calls, tested, { history } as Timeline).flatMap(({ error }) => error ?? []);
+    const counted = countCalls(calls, judgedRun(tested, history, { exits: [] }, false));
+    return counted.flatMap(({ ending, error }) => (ending === 'answer' ? [] : error?.message));
   };
   expect(errorsUnder(plan)).toEqual(['corrupt', 'corrupt']);
   expect(errorsUnder({ ...plan, additions: [] })).toEqual(['gone', 'gone', 'corrupt', 'corrupt']);

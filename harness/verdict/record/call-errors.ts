@@ -1,8 +1,25 @@
 // What the completion of a call says about its node.
 
-import { isOutageText, mentionsTimeout } from '../../../checkers/history/error-meanings.ts';
+import { isUnrecognized } from '../../../checkers/actions/steps.ts';
+import {
+  isNotFound,
+  isOutageText,
+  meaningOf,
+  mentionsTimeout,
+} from '../../../checkers/history/error-meanings.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { kindOfError } from '../../core/error-kind.ts';
+import type { JudgedPlan } from '../../facts/recorded-facts.ts';
+
+/** A read is recorded as `fail` after any error, so only its code shows that the adapter has not declared the error. */
+const undeclaredCodes: readonly unknown[] = [
+  'store-error',
+  'not-acknowledged',
+  'timeout',
+  'gave-up',
+  'exception',
+  'no-client',
+];
 
 /** A compare-and-set that found another value was answered too. */
 export function isAnswer({ type, found, error }: Op): boolean {
@@ -14,24 +31,26 @@ export function isTimeout({ error }: Pick<Op, 'error'>): boolean {
   return error !== undefined && mentionsTimeout(error);
 }
 
-/** A timeout, a lost connection or an HTTP status from 500 to 599. */
-export function isOutage(op: Pick<Op, 'error'>): boolean {
-  return (
-    isTimeout(op) ||
-    isOutageText(errorOf(op)) ||
-    /(?:^|\b(?:HTTP|status|code)\D{0,8})5\d\d\b/i.test(errorOf(op))
-  );
-}
-
 /** Whether the error came from a node that runs, and not from a timeout or a lost connection. */
 export function isReply(op: Pick<Op, 'error'>): boolean {
   const isUnreached = isOutageText(errorOf(op)) && !/\b(?:HTTP|status)\D{0,8}[45]\d\d\b/i.test(errorOf(op));
   return !isTimeout(op) && op.error?.code !== 'no-client' && !isUnreached;
 }
 
-/** The system answers, and says no: the adapter lists the error as definite, and it reports no outage. */
-export function isRefusal(op: Op): boolean {
-  return op.type === 'fail' && op.error?.code === 'refused' && !isOutageText(errorOf(op));
+/**
+ * The system says no: the error is declared, or it is about the data, as a failed precondition is. An action's
+ * unrecognized error may be such a reply too, and makes its run unknown anyway.
+ */
+export function isRefusal(op: Op, { backgroundErrors = [] }: JudgedPlan): boolean {
+  if (backgroundErrors.some((part) => errorOf(op).includes(part) || errorKind(op) === part)) return true;
+  if (isUnrecognized(op) || (op.type === 'fail' && !undeclaredCodes.includes(op.error?.code))) return true;
+  const meaning = meaningOf({ code: errorOf(op) });
+  return meaning === 'rejected' || (op.f === 'read' && isNotFound(meaning));
+}
+
+/** An application may refuse an action by its own rules, as when stock has run out. A store has no such reason to refuse a write. */
+export function isDeclined(op: Op, plan: JudgedPlan): boolean {
+  return plan.checker?.checker === 'actions' && op.error?.code === 'refused' && !isOutageText(errorOf(op));
 }
 
 export function errorOf({ error }: Pick<Op, 'error'>): string {

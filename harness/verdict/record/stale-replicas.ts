@@ -45,8 +45,3 @@ export function staleReplicasOf(history: History, plan: Plan): readonly StaleRep
 function ignoresLosses({ checker }: Plan): boolean {
   return checker?.checker === 'consistency' && guarantees.some((level) => level === checker.level);
 }
-
-/** Whether a replica lacks far more of the writes than it does without faults. It misses them in runs, so they are no random sample. */
-export function isFarMore(share: number, usualShare: number): boolean {
-  return share > 2 * usualShare + 0.1 || 1 - share < (1 - usualShare) / 3;
-}

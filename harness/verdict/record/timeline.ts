@@ -24,14 +24,10 @@ export interface Lap {
   readonly to: number;
   /** The nodes that have crashed, or need not come back. */
   readonly gone: readonly NodeName[];
-  /** An accepted crash or a planned exit has recurred after the last heal, and each one causes errors. */
-  readonly keepsCrashing: boolean;
   /** It follows the quiet time. */
   readonly isLate: boolean;
   /** How many laps, up to this one, began after the recovery timeout. Absent if none did. */
   readonly sampledLaps?: number;
-  /** The errors of `--background-errors`. */
-  readonly knownErrors?: readonly string[];
   /** The recovery timeout, if the wait failed with this lap. */
   readonly timeoutMs?: number;
 }
@@ -76,15 +72,6 @@ export class Timeline {
 
   get firstExitAt(): number {
     return this.#exits.find(({ at }) => at !== undefined)?.at ?? Infinity;
-  }
-
-  get hasExitAfterHeal(): boolean {
-    return this.#exits.some(({ at = -Infinity }) => at > this.#timeAt(this.healIndex));
-  }
-
-  /** Every exit but the completion of a job disturbs a system as a fault does. */
-  get firstDisturbingExit(): RecordedExit | undefined {
-    return this.#exits.find(({ at, mayBeJob, code }) => at !== undefined && !(mayBeJob && code === 0));
   }
 
   #isProgress(index: number): boolean {
@@ -158,8 +145,12 @@ export class Timeline {
     );
   }
 
+  /** Every exit but the completion of a job disturbs a system as a fault does. */
   get isDisturbed(): boolean {
-    return this.hasFaults || this.firstDisturbingExit !== undefined;
+    return (
+      this.hasFaults ||
+      this.#exits.some(({ at, mayBeJob, code }) => at !== undefined && !(mayBeJob && code === 0))
+    );
   }
 
   /** The node that led after the last heal, if more than the traffic shows that. */

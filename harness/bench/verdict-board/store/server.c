@@ -24,6 +24,7 @@
 enum { MAX_RECORDS = 1 << 14, MAX_SOCKETS = 900, LINE = 1 << 16, JOB_MS = 500, IDLE_MS = 8000 };
 enum { SLOW_JOB_MS = 1500, LATE_MS = 60000, BATCH_MS = 300000, QUOTA = 100, REPLAY_MS = 400, REQUEST_MS = 5 };
 enum { REPAIR_MS = 900000, WRITES_PER_SECOND = 6, MAX_BURST = 14, SLOW_CALL_MS = 200, MAX_WRONG_REFUSALS = 5 };
+enum { FEW_RECORDS = 20, COLD_CALLS = 10 };
 
 /** Large, so that a full disk soon refuses one. */
 typedef struct {
@@ -111,6 +112,7 @@ static bool readLine(int s, char *line) {
   "/srv/app.js:12\n    throw error;\n    ^\n\n" error "\n    at onReply (/srv/app.js:12:5)\n\nNode.js v22.11.0\n"
 
 #define CAUGHT_ASSERTION "AssertionError [ERR_ASSERTION]: the cache is stale\n    at lookUp (/srv/db.js:31:3)\n"
+#define CAUGHT_TYPE_ERROR "TypeError: Cannot read properties of undefined (reading 'get')\n    at lookUp (/srv/db.js:35:9)\n"
 
 static void onLostDatabase(void) {
   if (is("worker")) exitIf("idle-worker", UNCAUGHT("Error: read ECONNRESET"), 1);
@@ -141,6 +143,7 @@ static void readReplica(const char *request, char *reply) {
   if (frozenAt < 0) frozenAt = all;
   long count = has("lagging-replica") && applied < all ? applied : all;
   if (isRestart && count > frozenAt && fires("frozen-replica")) count = frozenAt;
+  if (count > FEW_RECORDS && fires("stopped-replica")) count = FEW_RECORDS;
   const bool isRepaired = nowMs(CLOCK_MONOTONIC) - startMs >= REPAIR_MS;
   if (isRestart && count > frozenAt && !isRepaired && fires("slow-repair")) count = frozenAt;
   snprintf(own, sizeof own, "s %s %ld\n", key, count);
@@ -171,6 +174,8 @@ static void misbehave(void) {
   if (requests < 25 && fires("floods-log")) fputs("ERROR metrics are not configured\n", stderr);
   if (requests == 25 && fires("forbidden-line")) fputs("ERROR checksum mismatch\n", stderr);
   if (requests == 25 && fires("logs-assertion")) fputs(CAUGHT_ASSERTION, stderr);
+  if (isRestart && requests % 10 == 1 && fires("logs-type-error")) fputs(CAUGHT_TYPE_ERROR, stderr);
+  if (has("cold-start") && requests <= COLD_CALLS) usleep(1000 * SLOW_CALL_MS);
   if (isRestart && fires("stays-slow")) usleep(1000 * SLOW_CALL_MS);
   if (requests == 30 && has("crashes") && mark(data, "crashed")) exitIf("crashes", "panic: the index is damaged\n", 2);
   if (isRestart && (fires("hangs") || (requests > 6 && fires("hangs-later")))) isHung = true;
@@ -234,10 +239,7 @@ static bool exceedsRate(void) {
   return false;
 }
 
-/**
- * Unlike rand(), it has one sequence with every C library. The first draw is a hit, so the store sheds load before it can crash.
- * Errors that begin only after a restart could not be told from `fails-in-part`.
- */
+/** Unlike rand(), it has one sequence with every C library. */
 static bool oneIn(unsigned count) {
   static unsigned long long state;
   state = state * 6364136223846793005ULL + 1;
@@ -249,11 +251,17 @@ static const char *refusal(void) {
   const long now = nowMs(CLOCK_MONOTONIC);
   const bool wasIdle = lastWriteMs != 0 && now - lastWriteMs > LATE_MS;
   if (wasIdle && isRestart && fires("stalls-late")) return "!HTTP 500\n";
+  if (wasIdle && fires("fails-after-idling")) return "!HTTP 500\n";
   if (wasIdle && fires("expires-sessions")) return "!HTTP 503: the session has expired\n";
   lastWriteMs = now;
   if (recordCount >= QUOTA && fires("quota")) return "!HTTP 503: the quota is used up\n";
   if (isOnSecondThread() && isRestart && fires("broken-thread")) return "!HTTP 500: the session must be rolled back\n";
   if (exceedsRate() && fires("rate-limit")) return "!HTTP 429: too many requests\n";
+  if (has("fails-steadily") && oneIn(3) && fires("fails-steadily")) return "!HTTP 500\n";
+  if (has("fills-up") && recordCount > FEW_RECORDS && !oneIn(10) && fires("fills-up")) return "!HTTP 500: cannot compact\n";
+  if (has("throttles") && recordCount > FEW_RECORDS && oneIn(2)) return "!HTTP 429: too many requests\n";
+  if (isRestart && has("throttles-after-restart") && !oneIn(4) && fires("throttles-after-restart")) return "!HTTP 429: too many requests\n";
+  if (has("rare-errors") && oneIn(100)) return "!HTTP 500: try again\n";
   if (has("sheds-load") && oneIn(10)) return "!HTTP 503: too many requests\n";
   return isRestart && oneIn(3) && fires("fails-in-part") ? "!HTTP 500\n" : NULL;
 }

@@ -120,5 +120,11 @@ export default {
   connect: open,
   disconnect: ({ socket }) => socket.destroy(),
   outageErrors: ['no reply', 'closed', 'the write failed'],
-  definite: [/^refused$/, /^not the primary$/],
+  definite: [
+    /^refused$/,
+    /^not the primary$/,
+    'too many requests',
+    'the session has expired',
+    'the quota is used up',
+  ],
 };

@@ -23,7 +23,6 @@ import { readSavedAssertions, readSavedRun, type SavedRun } from '../../../run-d
 import { makeRunDirectory, openRunDirectory } from '../../../run-directory/run-directory.ts';
 import { readStatusLines } from '../../../run-directory/status-file.ts';
 import { checkLabel } from '../../../terminal/run-status.ts';
-import { commonErrorsIn } from '../../../verdict/live.ts';
 import {
   isNamedIn,
   onePerSignature,
@@ -100,8 +99,6 @@ export interface StoreTrial extends FinishedTrial, Pick<Execution, 'diskCalls' |
   readonly problem?: HarnessProblem;
   /** It or a rerun has a violation that its config does not continue after. */
   readonly hasNewViolation?: boolean;
-  /** The common errors of its control run, if the trial is valid. */
-  readonly controlErrors?: readonly string[];
   /** Absent if the trial left no run. */
   readonly readRun?: () => Promise<SavedRun & WatchedRun>;
 }
@@ -192,7 +189,6 @@ async function trialOf(
     const saved = await readSavedRun(directory);
     return {
       line: { ...line, ...validOutcome(saved) },
-      controlErrors: commonErrorsIn(saved.control?.calls?.closing ?? []),
       saveRun: async (to) => saveChecked(to, await check()),
       ...observed,
     };

@@ -44,8 +44,6 @@ export class StoreTrials {
   readonly #reached = new Map<string, number>();
   /** The faults that were dropped because the environment cannot inject them. */
   readonly #impossible = new Set<string>();
-  /** The errors that control runs have had. A short warm-up often misses them, and they are not new to later trials. */
-  readonly #backgroundErrors = new Set<string>();
   #hasServed = false;
 
   constructor(search: OpeningSearch, setup: Setup) {
@@ -109,16 +107,12 @@ export class StoreTrials {
     const onChecked = (line: TrialLine): void => {
       if (!this.#mayBeFailedStart(line)) control.observer?.onChecked(namedLine(line));
     };
-    const informed = {
-      ...continuingAfterKnown(config, system, expected, this.#found),
-      ...(this.#backgroundErrors.size > 0 && { backgroundErrors: [...this.#backgroundErrors] }),
-    };
+    const informed = continuingAfterKnown(config, system, expected, this.#found);
     const trial = await this.#execute(informed, {
       ...control,
       observer: control.observer && { ...control.observer, onChecked },
     });
     if (trial.isDeferred === true) return { ...trial, line: namedLine(trial.line) };
-    for (const error of trial.controlErrors ?? []) this.#backgroundErrors.add(error);
     this.unreadable.add(trial.line, trial.isUnreadable === true);
     // A fixed range of seeds draws the same trials whatever it finds.
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);

@@ -3,7 +3,6 @@ import { met } from '../../../../checkers/checklist.ts';
 import { History, type NewOp } from '../../../../checkers/history/history.ts';
 import type { JudgedPlan } from '../../../facts/recorded-facts.ts';
 import { faultBands } from '../../../nemesis/registry.ts';
-import { excuseEndFailure } from '../../excuses/excuses.ts';
 import { nothingToSay } from '../../outcomes/outcome.ts';
 import { judgedRun } from '../../record/judged-run.ts';
 import { checkReplication } from './replication.ts';
@@ -57,12 +56,4 @@ it.each([
 it('commits that Raft’s rules have checked show replication', () => {
   const commits = met({ kind: 'rule', name: 'commit-without-majority' }, '', { count: 9, unit: 'cases' });
   expect(checkReplication(runOf([write('n1', 1), read('n1', 1)]), { items: [commits] }).items).toEqual([]);
-});
-
-it('a store that never replicates is not excused for doing so without faults', () => {
-  const effectOn = (steps: readonly Events[], more: Partial<JudgedPlan>) =>
-    excuseEndFailure({ kind: 'stale', signature: 'lacks writes' }, runOf(steps, more))?.effect;
-  expect(effectOn(apart, {})).toBe('stall');
-  expect(effectOn([...apart, read('n2', 1)], {})).toBe('valid');
-  expect(effectOn(apart, { allow: ['stale'] })).toBe('valid');
 });

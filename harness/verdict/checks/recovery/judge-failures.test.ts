@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
-import type { Control, JudgedPlan, RecordedFacts } from '../../../facts/recorded-facts.ts';
+import type { JudgedPlan, RecordedFacts } from '../../../facts/recorded-facts.ts';
 import { faultBands } from '../../../nemesis/registry.ts';
+import { measureControl } from '../../laps/control.ts';
+import { exit, type More, runOf } from '../../laps/laps.fixture.ts';
 import { sorted } from '../../outcomes/outcome.fixture.ts';
 import { judgedRun } from '../../record/judged-run.ts';
-import { nodeFailure, slowFailure } from './end-failures.ts';
 import { judgeRecovery } from './judge-failures.ts';
 import { unseenFollowers } from './unseen-followers.ts';
+import { checkWarmUp } from './warm-up-errors.ts';
 
 const nemesis = (f: string, status: string, evidence = {}) => [
   { process: 'nemesis', f, time: 0, type: 'invoke' } as const,
@@ -31,141 +33,91 @@ it.each([
   expect(sorted(stall).checklist[0]?.obstacle).toBe(obstacle);
 });
 
-const partial = { failures: 9, calls: 20, kind: 'boom' };
-const clean = { control: { failures: [], errorShares: {} } };
-const tally = (errors: number, calls = 500) => [
-  { node: 'n1', call: 'write', calls, answers: calls - errors, errors: errors === 0 ? {} : { boom: errors } },
-];
-const rising = (errors: number) => ({
-  partial,
-  rise: { error: 'boom', sample: tally(errors), isClear: false },
-});
-const withErrors = (errors: number, calls?: number) => ({
-  control: { ...clean.control, calls: { closing: tally(errors, calls), late: [] } },
-});
-const exitsAfter = (errors: number, calls: number, laterErrors: number) => ({
-  control: {
-    ...withErrors(errors, calls).control,
-    afterExit: { ...clean.control, calls: { closing: tally(laterErrors) } },
-  },
-});
-const stops = { control: { failures: ['"write" is no longer served'], errorShares: {} } };
-const refuses = { control: { failures: ['"write" is always refused: boom'], errorShares: {} } };
-const onlyAfterExit = ({ control }: { control: Control }, before = clean) => ({
-  control: { ...before.control, afterExit: control },
-});
 const local = { environment: 'local' };
+const withoutFaults = { main: [] };
+const controlOf = (closing: string, more: More = {}) => ({
+  control: measureControl(runOf('+ +', closing, more)),
+});
+const clean = controlOf('+ +');
+const ofActions = { checker: { checker: 'actions', steps: [] } } as const;
 
-it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
-  ['fails in part', { partial }, clean, {}, 'violated'],
+function ruling(closing: string, more: More) {
+  const { stall, nodes } = judgeRecovery(runOf('+ +', closing, more));
+  const { checklist, excused } = sorted(stall ?? nodes);
+  return [checklist[0]?.status, excused[0]?.excuse];
+}
+
+it.each<[string, string, More, string, string?]>([
+  ['fails in part', '++! +', {}, 'violated'],
+  ['does so without faults', '++! +', withoutFaults, 'violated'],
+  ['does so in its control run too', '++! +', controlOf('++! +'), 'violated'],
+  ['does so in a running cluster', '++! +', { plan: { ...local, isAttached: true } }, 'violated'],
+  ['times out in part, in real time', '++? +', { plan: local }, 'not-shown', 'real-time'],
+  ['fails after the quiet time, also without faults', '! !', { ...withoutFaults, isLate: true }, 'violated'],
+  ['fails every write without faults', '! !', withoutFaults, 'violated'],
+  ['refuses calls only after a fault', '+x +x', clean, 'violated'],
+  ['refuses far fewer without faults', '+xxx +xxx', controlOf('+++++x +'), 'violated'],
+  ['refuses about as many without faults', '+x +x', controlOf('++x ++x'), 'met', 'without-faults'],
+  ['refuses calls in a run without faults', '+x +x', withoutFaults, 'met', 'without-faults'],
+  ['refuses calls after an exit', '+x +x', { ...withoutFaults, exits: [exit] }, 'not-shown', 'no-control'],
+  ['refuses calls, and has no control run', '+x +x', {}, 'not-shown', 'no-control'],
+  ['refuses calls in a running cluster', '+x +x', { plan: { isAttached: true } }, 'not-shown', 'no-control'],
   [
-    'does so without faults too',
-    { partial },
-    { control: { failures: ['"write" fails: boom'], errorShares: {} } },
-    {},
-    'met',
-    'without-faults',
-  ],
-  [
-    'gets another error without faults',
-    { partial },
-    { control: { failures: ['"write" fails: busy'], errorShares: {} } },
-    {},
-    'violated',
-  ],
-  ['gets the error about as often without faults', rising(200), withErrors(100), {}, 'met', 'without-faults'],
-  ['gets the error only rarely without faults', rising(200), withErrors(5), {}, 'violated'],
-  ['gets a new error too rarely for a proof', rising(5), withErrors(0), {}, 'met', 'without-faults'],
-  ['has a control run with few calls', rising(50), withErrors(0, 20), {}, 'not-shown', 'unclear-control'],
-  [
-    'gets the error before an exit in the control run',
-    rising(200),
-    exitsAfter(8, 20, 200),
-    {},
-    'met',
-    'without-faults',
-  ],
-  ['gets it only before that exit', rising(200), exitsAfter(8, 20, 0), {}, 'violated'],
-  ['gets it only after that exit', rising(200), exitsAfter(0, 300, 200), {}, 'not-shown', 'unclear-control'],
-  ['gets it neither before nor after an early exit', rising(50), exitsAfter(0, 11, 0), {}, 'violated'],
-  [
-    'gets it too rarely for a proof by the calls before a late exit',
-    rising(18),
-    exitsAfter(0, 260, 0),
-    {},
-    'violated',
-  ],
-  [
-    'gets a rare error, also after an exit in the control run',
-    rising(5),
-    exitsAfter(0, 11, 4),
-    {},
-    'met',
-    'without-faults',
-  ],
-  ['has no control run', { partial }, {}, {}, 'not-shown', 'no-control'],
-  ['belongs to a running cluster', { partial }, {}, { isAttached: true }, 'not-shown', 'no-control'],
-  ['fails in part in real time', { partial }, clean, local, 'violated'],
-  [
-    'also times out in real time',
-    { partial: { ...partial, hasTimedOut: true } },
-    clean,
-    local,
-    'not-shown',
-    'real-time',
-  ],
-  ['never answers again, even without faults', { error: undefined }, stops, {}, 'violated'],
-  ['refuses an action only after a fault', { refusal: 'boom' }, clean, {}, 'violated'],
-  ['refuses an action without faults too', { refusal: 'boom' }, refuses, {}, 'met', 'without-faults'],
-  [
-    'refuses it after an exit in the control run',
-    { refusal: 'boom' },
-    onlyAfterExit(refuses),
-    {},
+    'refuses calls, as after a crash in its control run',
+    '+x +x',
+    { control: { ...controlOf('+x +x').control, violation: 'a crash' } },
     'not-shown',
     'unclear-control',
   ],
-  ['refuses it for another reason without faults', { refusal: 'locked' }, refuses, {}, 'violated'],
   [
-    'stops in the quiet time, as it does after a crash in the control run',
-    { isLate: true },
-    onlyAfterExit(stops),
-    {},
-    'not-shown',
-    'unclear-control',
+    'refuses calls, unlike after a crash in its control run',
+    '+x +x',
+    { control: { ...clean.control, violation: 'a crash' } },
+    'violated',
   ],
-  ['stops in the quiet time', { isLate: true }, clean, {}, 'violated'],
-])('a node that %s', (_, lost, facts, more, status, excuse) => {
-  const failure = nodeFailure({ node: 'n1', f: 'write', error: 'boom', ...lost });
-  const history = History.of(nemesis('kill', 'applied'));
-  const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
-  const run = judgedRun({ ...plan, ...more }, history, { exits: [], nodeReturns, ...facts }, false);
-  const { nodes } = judgeRecovery(run, [failure]);
-  expect([sorted(nodes).checklist[0]?.status, sorted(nodes).excused[0]?.excuse]).toEqual([status, excuse]);
+  ['refuses calls sooner than without faults', '+x +x', controlOf('+x +x', { isLate: true }), 'violated'],
+  [
+    'refuses all after the quiet time, as without faults',
+    'x x',
+    { isLate: true, ...controlOf('x x', { isLate: true }) },
+    'met',
+    'without-faults',
+  ],
+  ['refuses every write after a fault', 'x x', clean, 'violated'],
+  ['refuses every write without faults too', 'x x', controlOf('x x'), 'not-shown', 'unclear-control'],
+  ['refuses an action after a fault', 'x x', { ...clean, plan: ofActions }, 'violated'],
+  [
+    'refuses an action without faults too',
+    'x x',
+    { ...controlOf('x x'), plan: ofActions },
+    'met',
+    'without-faults',
+  ],
+])('a node that %s', (_, closing, more, status, excuse) => {
+  expect(ruling(closing, more)).toEqual([status, excuse]);
 });
 
-const followerStays = { control: { failures: [], errorShares: { 'a node lacks committed entries': 1 } } };
+it.each([
+  ['fails a third of its calls throughout', '++! +', 1, ['a']],
+  ['refuses them', '++x +', 1, []],
+  ['fails calls only in its first half', '!+!+!+!+!+|+ +', 1, []],
+  ['was not given the time to start', '++! +', 0.01, []],
+])('a warm-up with a node that %s', (_, opening, secondsPerEvent, named) => {
+  const items = checkWarmUp(runOf(opening, '+ +', { nanosPerEvent: secondsPerEvent * 1e9 }));
+  expect([...new Set(items.map(({ name }) => name))]).toEqual(named);
+});
 
-it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
-  ['after a fault', clean, {}, 'violated'],
-  ['without faults too', followerStays, {}, 'met', 'without-faults'],
-  [
-    'as it does after an exit in the control run',
-    onlyAfterExit(followerStays),
-    {},
-    'not-shown',
-    'unclear-control',
-  ],
-  ['as it does not after such an exit', onlyAfterExit(clean), {}, 'violated'],
-  ['in real time', clean, local, 'not-shown', 'real-time'],
-])('a follower that stays behind %s', (_, facts, more, status, excuse) => {
+it.each<[string, string, Partial<JudgedPlan>, string, string?]>([
+  ['after a fault', 'kill', {}, 'violated'],
+  ['without faults', 'await-leader', {}, 'violated'],
+  ['in real time', 'kill', local, 'not-shown', 'real-time'],
+])('a follower that stays behind %s', (_, call, more, status, excuse) => {
   const seen: RecordedFacts = {
     exits: [],
     nodeReturns: [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' }],
     laggingFollowers: [{ node: 'n1', index: 205, owed: 566, waitedMs: 600_000 }],
-    ...facts,
   };
-  const history = History.of(nemesis('kill', 'applied'));
+  const history = History.of(nemesis(call, 'applied'));
   const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'], ...more }, history, seen, false));
   expect(sorted(nodes).checklist[0]?.detail).toContain(
     'n1 did not catch up: it stayed at index 205 for 600 s',
@@ -178,7 +130,6 @@ it.each<[string, Partial<RecordedFacts>, string, string]>([
   ['owes nothing while a crash keeps another node down', { crashedNodes: ['n2'] }, 'met', 'it is running'],
 ])('a follower that is sent snapshots and stays behind %s', (_, facts, status, text) => {
   const seen: RecordedFacts = {
-    ...clean,
     exits: [],
     nodeReturns: [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' }],
     laggingFollowers: [{ node: 'n1', index: 205, owed: 566, waitedMs: 30_000, snapshots: 20 }],
@@ -191,7 +142,7 @@ it.each<[string, Partial<RecordedFacts>, string, string]>([
 
 it.each<[string, string, Partial<JudgedPlan>, string[]]>([
   ['after a fault', 'kill', {}, ['n1']],
-  ['without faults', 'await-leader', {}, []],
+  ['without faults', 'await-leader', {}, ['n1']],
   ['if it need not catch up', 'kill', { allow: ['liveness'] }, []],
 ])('a follower whose status lost its index %s', (_, call, more, named) => {
   const seen: RecordedFacts = { exits: [], unseenFollowers: [{ node: 'n1', source: 'status' }] };
@@ -201,44 +152,42 @@ it.each<[string, string, Partial<JudgedPlan>, string[]]>([
   );
 });
 
-const withSlowControl = (ms: number) => ({
-  control: { failures: [], errorShares: {}, slowMs: { write: ms } },
+const withSlowControl = (medianMs: number) => ({
+  control: { closing: { 'write false': { refusedShare: 0, medianMs } } },
 });
+const example = {
+  index: 0,
+  time: 0,
+  nanos: 0,
+  process: 0,
+  type: 'ok',
+  f: 'write',
+  node: 'n1',
+  triedLast: 'n1',
+  isReadOnly: false,
+  isInLap: true,
+} as const;
 
 it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
-  ['in the simulator', clean, {}, 'violated'],
-  ['in real time', clean, local, 'not-shown', 'real-time'],
+  ['in the simulator', withSlowControl(3), {}, 'violated'],
+  ['in real time', withSlowControl(3), local, 'not-shown', 'real-time'],
   ['without a control run', {}, {}, 'not-shown', 'no-control'],
   ['on a running cluster', {}, { ...local, isAttached: true }, 'not-shown', 'no-control'],
   ['without faults too', withSlowControl(2_000), {}, 'met', 'without-faults'],
   ['and far slower than without faults', withSlowControl(200), {}, 'violated'],
-  [
-    'as it is before and after an exit in the control run',
-    onlyAfterExit(withSlowControl(2_000), withSlowControl(2_000)),
-    {},
-    'met',
-    'without-faults',
-  ],
-  [
-    'as it is only after that exit',
-    onlyAfterExit(withSlowControl(2_000), withSlowControl(3)),
-    {},
-    'not-shown',
-    'unclear-control',
-  ],
-  [
-    'as it is only before that exit',
-    onlyAfterExit(withSlowControl(5), withSlowControl(2_000)),
-    {},
-    'violated',
-  ],
-  ['if nothing was answered after that exit', onlyAfterExit(clean), {}, 'not-shown', 'no-control'],
-  ['and far slower than after that exit', onlyAfterExit(withSlowControl(200)), {}, 'violated'],
 ])('a node that stays slow %s', (_, facts, more, status, excuse) => {
   const history = History.of(nemesis('kill', 'applied'));
   const nodeReturns = [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' } as const];
   const run = judgedRun({ ...plan, ...more }, history, { exits: [], nodeReturns, ...facts }, false);
-  const { nodes } = judgeRecovery(run, [slowFailure({ node: 'n1', f: 'write', usualMs: 3, ms: 3_000 })]);
+  const { nodes } = judgeRecovery(run, [
+    {
+      node: 'n1',
+      kind: 'slow',
+      claim: 'stayed slow',
+      detail: '',
+      slowdown: { example, usualMs: 3, ms: 3_000 },
+    },
+  ]);
   expect(sorted(nodes).result?.violations?.[0]?.name).toBe(status === 'violated' ? 'node (slow)' : undefined);
   expect([sorted(nodes).checklist[0]?.status, sorted(nodes).excused[0]?.excuse]).toEqual([status, excuse]);
 });

@@ -15,7 +15,7 @@ import { type JudgedRun, withUsed } from '../../record/judged-run.ts';
 import { withPowerDamage } from '../../record/power-damage.ts';
 import { restartsOf } from '../../record/restarts.ts';
 import { failuresAtEnd } from './end-failures.ts';
-import { type Failure, hang } from './failure.ts';
+import type { Failure } from './failure.ts';
 
 export type NodesDetails = {
   /** The nodes that did not come back, or did not catch up. */
@@ -32,7 +32,7 @@ export interface Recovery {
   readonly deadline?: (Ruling & DeadlineExcuse) | undefined;
 }
 
-export function judgeRecovery(run: JudgedRun, all: readonly Failure[] = failuresAtEnd(run).all): Recovery {
+export function judgeRecovery(run: JudgedRun, all: readonly Failure[] = failuresAtEnd(run)): Recovery {
   const ruleOn: RuleOn = (failure, subject) => {
     const outage =
       subject === 'cluster' ? { nodes: clientNodes(run.plan) } : { ...subject, nodes: [subject.node] };
@@ -68,30 +68,25 @@ type RuleOn = (failure: Failure, subject: 'cluster' | NodeReturn) => Ruling | un
 /** A node is judged by the worst of its failures. */
 function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, run: JudgedRun) {
   const { node, role } = seen;
-  const own =
-    seen.state === 'back' ? all.filter((each) => each.node === node) : [{ ...hang, detail: seen.detail }];
-  const judged = own.flatMap((failure: Failure) => {
-    const { kind, signature, detail } = failure;
+  const { detail } = seen;
+  const own: readonly Failure[] =
+    seen.state === 'back'
+      ? all.filter((each) => each.node === node)
+      : [{ kind: 'outage', claim: 'did not come back', detail }];
+  const judged = own.map((failure) => {
+    const { kind, claim } = failure;
     const state: NodeReturn['state'] = seen.state === 'crashed' ? 'crashed' : 'down';
-    const ruling = ruleOn(failure, seen.state === 'back' ? { ...seen, state, detail } : seen);
-    const isUnproven = failure.rise?.isClear === false && ruling !== undefined;
-    const why = state === 'down' ? withPowerDamage(detail, run.timeline.history, node) : detail;
-    const claim = claimAbout(node, failure);
-    const sentence = `${isUnproven ? `${node} may fail more calls than before` : claim}: ${why}`;
-    // A crash is reported by itself.
-    const excused = excusedEvent(
-      `${role} ${signature || 'did not come back'}`,
-      sentence,
-      state === 'down' ? ruling : undefined,
-    );
-    // A system that serves, but with data missing, has no excuse in the faults.
-    const outageRuling = kind === 'outage' || kind === 'hang' ? ruling : undefined;
+    const ruling = ruleOn(failure, seen);
+    const why = state === 'down' ? withPowerDamage(failure.detail, run.timeline.history, node) : detail;
+    const sentence = `${node} ${claim}: ${why}`;
     return {
-      state: (isUnproven || kind === 'slow') && ruling?.effect === 'valid' ? seen.state : state,
+      state: ruling?.effect === 'valid' ? seen.state : state,
       isBehind: kind === 'stale',
       isSlow: kind === 'slow',
-      outageRuling,
-      excused,
+      // A system that serves, but with data missing, has no excuse in the faults.
+      outageRuling: kind === 'outage' ? ruling : undefined,
+      // A crash is reported by itself.
+      excused: excusedEvent(`${role} ${claim}`, sentence, state === 'down' ? ruling : undefined),
       item: itemOfFailure(nodeGoal(node), sentence, ruling),
     };
   });
@@ -107,12 +102,6 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     item: met(nodeGoal(node), `${node}: ${seen.detail}`, hasStalled ? noEvidence : restartsOf(node, run)),
   };
   return { ...seen, ...back, ...worst, excused: judged.flatMap(({ excused }) => excused) };
-}
-
-function claimAbout(node: string, { kind, hasServedLater }: Failure): string {
-  if (kind === 'slow') return `${node} stayed slow`;
-  if (kind === 'stale') return `${node} did not catch up`;
-  return `${node} did not come back${hasServedLater ? ' in time' : ''}`;
 }
 
 /** Whether clients use the node, directly or not, or it works on something that they use. */
@@ -145,8 +134,7 @@ function judgeNodes(returns: readonly ReturnType<typeof judgeReturn>[], isPartOf
       sentence: item.detail,
     })),
   );
-  const but = details.down.length === 0 ? '' : `, except ${details.down.join(', ')}, which need not`;
-  const summary = open.join('; ') || `every node is up at the end${but}`;
+  const summary = open.join('; ') || 'every node is up at the end';
   const result: CheckResult =
     violations.length > 0 && !isPartOfStall
       ? { validity: 'invalid', summary, violations, details }

@@ -3,17 +3,19 @@
 import { plural } from '../../../../checkers/plural.ts';
 import type { LaggingFollower } from '../../../facts/recorded-facts.ts';
 import { excuseOutage } from '../../excuses/excuses.ts';
-import { type JudgedRun, roleOf } from '../../record/judged-run.ts';
+import type { JudgedRun } from '../../record/judged-run.ts';
+import { sharesNoWrite } from '../../record/shared-writes.ts';
 import { staleReplicasOf } from '../../record/stale-replicas.ts';
 import type { Failure } from './failure.ts';
 
+const behind = { kind: 'stale', claim: 'did not catch up' } as const;
 const slowSyncAdvice = 'if replicas sync more slowly, raise --final-timeout';
 
 export function lagFailures(run: JudgedRun): readonly Failure[] {
   const stale = staleFailures(run);
   const followers = (run.laggingFollowers ?? [])
     .filter(({ node }) => owesIndex(node, run) && !stale.some((failure) => failure.node === node))
-    .map((follower) => followerFailure(follower, run));
+    .map(followerFailure);
   return [...stale, ...followers];
 }
 
@@ -23,25 +25,25 @@ export function owesIndex(node: string, run: JudgedRun): boolean {
 }
 
 function staleFailures(run: JudgedRun): readonly Failure[] {
+  // With `--allow stale`, a store may keep each write on the node that got it.
+  if (run.plan.allow?.includes('stale') && sharesNoWrite(run)) return [];
   const replicas = staleReplicasOf(run.timeline.history, run.plan);
   return replicas.map(({ node, missing, writes }, i) => ({
     node,
-    kind: 'stale',
-    signature: `${roleOf(node, run)} lacks acknowledged writes`,
-    share: missing / writes,
+    ...behind,
     detail: `its last reads still lack ${missing} of ${plural(writes, 'acknowledged write')} at the final timeout${i === replicas.length - 1 ? `; ${slowSyncAdvice}` : ''}`,
   }));
 }
 
-function followerFailure(follower: LaggingFollower, run: JudgedRun): Failure {
+function followerFailure(follower: LaggingFollower): Failure {
   const { node, index, owed, waitedMs, snapshots } = follower;
   const sent =
     snapshots === undefined ? '' : `; it was sent ${plural(snapshots, 'snapshot message')} in that time`;
+  const advice =
+    index === 0 ? "if it keeps no data, return the role 'witness' from `status`" : slowSyncAdvice;
   return {
     node,
-    kind: 'stale',
-    signature: `${roleOf(node, run)} lacks committed entries`,
-    share: 1,
-    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before the last heal${sent}; ${slowSyncAdvice}`,
+    ...behind,
+    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before the last heal${sent}; ${advice}`,
   };
 }

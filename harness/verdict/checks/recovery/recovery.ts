@@ -18,8 +18,8 @@ import { judgeRecovery, type Recovery } from './judge-failures.ts';
 import { operatorRestarts } from './operator-restarts.ts';
 import { withRecordedRecovery } from './recorded-recovery.ts';
 import { withActivity } from './stall-activity.ts';
-import { uncomparedLaps } from './uncompared-laps.ts';
 import { unseenFollowers } from './unseen-followers.ts';
+import { checkWarmUp } from './warm-up-errors.ts';
 
 const recoveries = new WeakMap<JudgedRun, Recovery>();
 
@@ -38,10 +38,8 @@ export function isRecovered(run: JudgedRun): boolean {
 export function checkRecovery(run: CheckedRun): Outcome {
   const { stall, nodes = nothingToSay } = recoveryOf(run);
   const cluster = stall === undefined ? replacedNodes(run) : withActivity(stall, liveness, run.raftFindings);
-  return withItems(combine(cluster, withOpenItems(nodes, unseenFollowers(run))), [
-    ...operatorRestarts(run),
-    ...uncomparedLaps(run),
-  ]);
+  const open = [...checkWarmUp(run), ...unseenFollowers(run)];
+  return withItems(combine(cluster, withOpenItems(nodes, open)), operatorRestarts(run));
 }
 
 /** A node that another has replaced may refuse all calls, and the result says so. */

@@ -8,7 +8,6 @@ import { owesIndex } from './lag-failures.ts';
 
 /** Such a node may be stuck, so a campaign's other trials cannot make up for it. */
 export function unseenFollowers(run: JudgedRun): readonly CountedItem[] {
-  if (!run.timeline.hasFaults) return [];
   return (run.unseenFollowers ?? [])
     .filter(({ node }) => owesIndex(node, run))
     .map((follower) => {

@@ -32,7 +32,7 @@ export async function judgeActions(
     .filter(mayExcuse)
     .map((doubt) => ({
       ...doubt,
-      ruling: excuseEndFailure({ ...doubt, kind: doubt.wait ? 'deadline' : 'errors' }, run),
+      ruling: excuseEndFailure({ kind: 'errors', doubt }, run),
     }));
   const undone = doubts.flatMap(({ step, kind, ruling }) => (ruling && kind === 'relapse' ? step : []));
   const late = doubts.flatMap(({ step, wait, ruling }) =>

@@ -18,10 +18,10 @@ import { kindOfError } from '../../../core/error-kind.ts';
 import type { OpenCall } from '../../excuses/excuse.ts';
 import { excuseOpenCall } from '../../excuses/excuses.ts';
 import { minHealthyActions } from '../../excuses/open-call-excuses.ts';
+import { pendingAtEnd } from '../../laps/pending.ts';
 import { excusedEvent, type Outcome, withItems, withOpenItems } from '../../outcomes/outcome.ts';
 import { errorKind, errorOf } from '../../record/call-errors.ts';
 import type { JudgedRun } from '../../record/judged-run.ts';
-import { failuresAtEnd } from '../recovery/end-failures.ts';
 
 const maxMessageLength = 200;
 const outageCodes = ['store-error', assertedOutageCode, 'timeout', 'no-client'];
@@ -57,11 +57,10 @@ export function withOpenCalls(outcome: Outcome, steps: readonly Step[], run: Jud
 function outageErrors(ops: readonly Op[], steps: readonly Step[], run: JudgedRun): readonly SeenCall[] {
   const disturbanceOf = disturbances(ops, steps, run, 1);
   // A service that a node has lost is reported by itself.
-  const lost = failuresAtEnd(run).lost;
-  const lostKinds = new Set(
-    lost.map(({ node, f, error = 'timeout' }) => `${node} ${f} ${kindOfError(error)}`),
-  );
-  const isLost = (op: Op): boolean => lostKinds.has(`${op.node} ${op.f} ${errorKind(op)}`);
+  const losses = run.timeline.lastLaps.flatMap((lap) => pendingAtEnd(lap, run).lost);
+  const lost = losses.flatMap(({ example, others = [] }) => [example, ...others]);
+  const isLost = (op: Op): boolean =>
+    lost.some((call) => call.node === op.node && call.f === op.f && errorKind(call) === errorKind(op));
   const firstFaultAt = Math.min(...faultSpans(run.timeline.history, run.plan.faults).map(({ from }) => from));
   // A cluster that is still forming may serve one step before another. A step that never passes on a node has no such excuse.
   const firstPasses = new Map(

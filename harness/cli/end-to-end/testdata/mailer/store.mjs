@@ -10,7 +10,8 @@ export const mailer = (habits) => ({
   name: 'mailer',
   start: ({ listen, data }) => [process.execPath, `${import.meta.dirname}/server.mjs`, listen.client, data, habits],
   state: () => ({ accepted: [] }),
-  outageErrors: [401],
+  definite: ['HTTP 401'],
+  outageErrors: [],
   actions: {
     async mail({ url }, { id, state }, signal) {
       await call(`${url}/${id}`, 'POST', signal);

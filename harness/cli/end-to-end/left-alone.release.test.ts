@@ -1,4 +1,4 @@
-// Stores whose control run has an exit: an accepted crash, or a clean exit that a restart policy follows.
+// Stores that fail or exit without a fault: by an accepted crash, or by a clean exit that a restart policy follows.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
@@ -58,19 +58,16 @@ require('node:http').createServer(({ url }, reply) => {
   setTimeout(() => reply.end(stored ?? 'null'), entries.length > 90 ? 250 : 0);
 }).listen(address.split(':')[1], address.split(':')[0]);`;
 
-/** Its first process exits without an error, and fails calls while `failsAtFirst` is true. After any restart, every nth call fails. */
-const failing = (exitMs: number, failsAtFirst: string, nth: number) => `
+/** Its first process fails a third of its calls. */
+const curedByRestart = `
 const { appendFileSync, existsSync, readFileSync } = require('node:fs');
 const [address, path] = process.argv.slice(1);
 const isFirst = !existsSync(path);
-let [calls, isDraining] = [0, false];
-if (isFirst) setTimeout(() => (isDraining = true), ${exitMs - 500});
-if (isFirst) setTimeout(() => process.exit(0), ${exitMs});
+let calls = 0;
 appendFileSync(path, '');
 const values = new Map(readFileSync(path, 'utf8').split(';').map((entry) => entry.split('=')));
 require('node:http').createServer(({ url }, reply) => {
-  calls++;
-  if (isFirst ? ${failsAtFirst} : calls % ${nth} === 0) return reply.writeHead(500).end();
+  if (isFirst && ++calls % 3 === 0) return reply.writeHead(500).end();
   const [key, value] = url.split('=');
   if (value !== undefined) {
     appendFileSync(path, url + ';');
@@ -149,7 +146,7 @@ export default {
   },
 };`;
 
-describe.skipIf(!canSimulate())('a store that exits by itself, and', { timeout: 300_000 }, () => {
+describe.skipIf(!canSimulate())('a store that', { timeout: 300_000 }, () => {
   let place: WarmWorkplace;
   beforeAll(async () => {
     place = await warmWorkplace();
@@ -157,56 +154,60 @@ describe.skipIf(!canSimulate())('a store that exits by itself, and', { timeout: 
   afterAll(() => place[Symbol.asyncDispose]());
 
   it.each([
-    ['fails writes after a kill, did not come back', 'starts > 2', 'violated'],
-    ['fails writes once it is full, is not accused', 'entries.length > 70', 'not-shown'],
-  ])('%s', async (_, isBroken, status) => {
+    ['fails writes after a kill, is invalid', 'starts > 2'],
+    ['fails writes once it is full, is invalid too', 'entries.length > 70'],
+  ])('%s', async (_, isBroken) => {
     await place.writeAdapter(adapter(start(server(isBroken))));
     const { stdout } = await place.simulate(
       'register --system ./adapter.mjs --nodes 1 --nemesis kill --seed 1 --time-limit 12s --rate 20 --recovery-timeout 5s --continue-after ["crashes"] --json',
     );
     expect(JSON.parse(stdout).checklist).toContainEqual(
-      expect.objectContaining({ name: 'n1', status, detail: expect.stringContaining('HTTP 500') }),
+      expect.objectContaining({
+        name: 'n1',
+        status: 'violated',
+        detail: expect.stringContaining('HTTP 500'),
+      }),
     );
   });
 
-  it('slows down as it fills, is not accused', async () => {
+  it('slows down as it fills, is valid', async () => {
     await place.writeAdapter(adapter(`roles: { app: { count: 1, restart: 'always', ${start(recycling)} } }`));
     const { stdout } = await place.simulate(
       'register --system ./adapter.mjs --nemesis kill --seed 1 --time-limit 16s --rate 20 --recovery-timeout 5s',
     );
-    expect(stdout).toMatch(/^UNKNOWN: app stayed slow.*but app exited in it/m);
+    expect(stdout).toMatch(/^VALID[^]*app stayed slow.*also happens without faults/m);
   });
 
-  it.each([
-    ['the errors of its shutdown', failing(9000, 'isDraining', 7)],
-    ['a few errors in its first calls', failing(3000, '[6, 10, 14].includes(calls)', 4)],
-  ])('fails calls after any restart, is not excused by %s', async (_, source) => {
-    await place.writeAdapter(adapter(`roles: { app: { count: 1, restart: 'always', ${start(source)} } }`));
+  it('fails calls only until its first restart, does not pass', async () => {
+    await place.writeAdapter(adapter(start(curedByRestart)));
     const { stdout } = await place.simulate(
-      'register --system ./adapter.mjs --nemesis kill --seed 1 --time-limit 12s --rate 20 --recovery-timeout 5s',
+      'register --system ./adapter.mjs --nodes 1 --nemesis kill --seed 1 --time-limit 6s --rate 20',
     );
-    expect(stdout).toMatch(/^UNKNOWN: .*HTTP 500.*but app exited in it/m);
+    expect(stdout).toMatch(/^UNKNOWN: n1 kept failing calls: at the end of the warm-up.*HTTP 500/m);
   });
 
-  it('lets a session expire meanwhile, is not accused', async () => {
+  it('lets a session expire meanwhile, is valid', async () => {
     await place.writeAdapter(sessionAdapter);
     const { stdout } = await place.simulate(
       'actions --system ./adapter.mjs --nemesis pause:app --seed 1 --time-limit 12s --rate 20 --recovery-timeout 5s',
     );
-    expect(stdout).toMatch(/^UNKNOWN: .*expired.*but worker exited in it/m);
+    expect(stdout).toMatch(/^VALID[^]*expired.*also happens without faults/m);
   });
 
   it.each([
-    ['has a replica that stays behind after a kill, did not catch up', 2, 'starts > 2', 'violated'],
-    ['has a replica that stays behind once it is full, is not accused', 2, 'values.size > 60', 'not-shown'],
-    ['has a replica that stays behind after its clean exit, does not pass', 0, 'starts > 1', 'not-shown'],
-  ])('%s', async (_, exitCode, isBroken, status) => {
+    ['has a replica that stays behind after a kill', 2, 'starts > 2'],
+    ['has a replica that stays behind once it is full', 2, 'values.size > 60'],
+    ['has a replica that stays behind after its clean exit', 0, 'starts > 1'],
+  ])('%s, did not catch up', async (_, exitCode, isBroken) => {
     await place.writeAdapter(replicaAdapter(replica(exitCode, isBroken), 'always'));
     const { stdout } = await place.simulate(
       'set --system ./adapter.mjs --allow stale --nemesis kill:all --seed 1 --time-limit 12s --rate 20 --final-timeout 2s --continue-after ["crashes"] --json',
     );
     expect(JSON.parse(stdout).checklist).toContainEqual(
-      expect.objectContaining({ status, detail: expect.stringContaining('app-2 did not catch up') }),
+      expect.objectContaining({
+        status: 'violated',
+        detail: expect.stringContaining('app-2 did not catch up'),
+      }),
     );
   });
 });
