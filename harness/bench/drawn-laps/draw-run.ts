@@ -92,11 +92,10 @@ function drawRun(store: Store, random: Random): DrawnRun {
     });
 
   const warmUp = drawLap(before, false, warmUpCalls);
-  const usual = measureUsualCalls(warmUp);
   const lossesIn = (calls: readonly CountedCall[]): readonly Loss[] => [
     ...silentServices(calls, warmUp),
     ...frequentErrors(calls, run),
-    ...frequentRefusals(calls, usual, run),
+    ...frequentRefusals(calls, measureUsualCalls(warmUp, calls), run),
   ];
   const laps: (readonly CountedCall[])[] = [];
   let sampledLaps = 0;

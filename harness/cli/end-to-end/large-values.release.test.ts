@@ -83,9 +83,9 @@ describe.skipIf(!canSimulate)('a large snapshot', { timeout: 300_000 }, () => {
     expect(sentence).toMatch(/^VALID/);
   });
 
-  it('leaves its follower unknown if it is unreadable, and no append follows', async () => {
+  it('is followed by one more write if it is unreadable', async () => {
     const { sentence } = await test('opaque', flags);
-    expect(sentence).toMatch(/^UNKNOWN: nothing shows whether n2 caught up .*`appliedIndex`/);
+    expect(sentence).toMatch(/^VALID/);
   });
 
   it('is recorded although more is sent at once than the tap holds', async () => {

@@ -58,7 +58,7 @@ require('node:http').createServer(({ url }, reply) => {
   setTimeout(() => reply.end(stored ?? 'null'), entries.length > 90 ? 250 : 0);
 }).listen(address.split(':')[1], address.split(':')[0]);`;
 
-/** Its first process fails a third of its calls. */
+/** Its first process fails a third of its writes. */
 const curedByRestart = `
 const { appendFileSync, existsSync, readFileSync } = require('node:fs');
 const [address, path] = process.argv.slice(1);
@@ -67,7 +67,7 @@ let calls = 0;
 appendFileSync(path, '');
 const values = new Map(readFileSync(path, 'utf8').split(';').map((entry) => entry.split('=')));
 require('node:http').createServer(({ url }, reply) => {
-  if (isFirst && ++calls % 3 === 0) return reply.writeHead(500).end();
+  if (isFirst && url.includes('=') && ++calls % 3 === 0) return reply.writeHead(500).end();
   const [key, value] = url.split('=');
   if (value !== undefined) {
     appendFileSync(path, url + ';');

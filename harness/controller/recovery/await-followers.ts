@@ -35,7 +35,7 @@ interface Progress {
   readonly lags: readonly Lag[];
 }
 
-/** The share of the final timeout after which a silent follower gets a write. */
+/** The share of the final timeout after which a silent follower gets its first write. */
 const silentShare = 0.25;
 
 const nobody: FollowersAtEnd = { lagging: [], unseen: [] };
@@ -46,7 +46,7 @@ export async function awaitFollowers(followers: Followers, signal: AbortSignal):
   if (timeline.healIndex === Infinity) return nobody;
   const healedAt = timeline.history.time(timeline.healIndex);
   let progress: Progress | undefined;
-  let hasWritten = false;
+  let writeAtMs = silentShare * finalTimeoutMs;
   while (!signal.aborted) {
     const seen = followers.positions();
     const lags = lagsIn(seen, healedAt).filter(({ node }) => isAwaited(node));
@@ -62,8 +62,9 @@ export async function awaitFollowers(followers: Followers, signal: AbortSignal):
     // A follower may have caught up by a snapshot that went unseen, and only an entry after that gets a reply with an index.
     const silentSince = progress.time;
     const isSilent = seen.source === 'messages' && lags.some(({ seenAt }) => seenAt <= silentSince);
-    if (isSilent && !hasWritten && waitedMs >= silentShare * finalTimeoutMs) {
-      hasWritten = true;
+    if (isSilent && waitedMs >= writeAtMs) {
+      // A snapshot that is still to come may contain this write.
+      writeAtMs = 2 * waitedMs;
       await followers.write();
     }
     const pauseMs = Math.min(leftMs, (pauseShare * (now - healedAt)) / nanosPerMs);

@@ -63,9 +63,16 @@ function ofWorstService(calls: readonly CountedCall[]): readonly CountedCall[] {
   return [...Map.groupBy(calls, serviceOf).values()].sort((a, b) => b.length - a.length)[0] ?? [];
 }
 
+/** The kinds of calls that each node answers. */
+export function servicesIn(calls: readonly CountedCall[]): ReadonlySet<string> {
+  return new Set(calls.filter(isAnswered).map(serviceOf));
+}
+
 /** Leaves out a kind of call on a node that answers none of them, such as a standby's writes. */
-export function ofServingNodes(calls: readonly CountedCall[]): readonly CountedCall[] {
-  const serving = new Set(calls.filter(isAnswered).map(serviceOf));
+export function ofServingNodes(
+  calls: readonly CountedCall[],
+  serving = servicesIn(calls),
+): readonly CountedCall[] {
   return calls.filter((call) => serving.has(serviceOf(call)));
 }
 

@@ -51,8 +51,8 @@ export function pendingAtEnd(lap: Lap, run: JudgedRun): Pending {
 export function pendingSince(from: number, lap: Lap, run: JudgedRun): Pending {
   const { plan, timeline } = run;
   const warmUp = countCalls(baselineOf(timeline, plan), run);
-  const usual = measureUsualCalls(warmUp);
   const recent = recentCalls(from, lap, run);
+  const usual = measureUsualCalls(warmUp, recent);
   const silent = (plan.roles?.map((role) => role.clientNodes) ?? [clientNodes(plan)]).flatMap((nodes) => {
     const isOfRole = ({ node }: Ended): boolean => nodes.includes(node);
     return silentServices(recent.filter(isOfRole), warmUp.filter(isOfRole));
