@@ -62,7 +62,7 @@ jobs:
       fail-fast: false
       matrix:
         # The last two are those that `.ci/run --all` adds.
-        stages: [fast pack, slow, e2e, release, sanitizers newer-docker mutants]
+        stages: [fast pack, slow, e2e samples, release, sanitizers newer-docker mutants]
     steps:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3

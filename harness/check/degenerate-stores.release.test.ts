@@ -161,7 +161,9 @@ describe.each(allWorkloads.filter(({ name }) => name !== 'actions'))(
     const isAlias = about.startsWith("Maelstrom's name for ");
     const tried = Object.entries(stores).slice(0, isAlias ? 1 : undefined);
 
-    it('accepts a correct store', async () => {
+    const sampled = { tags: ['register', 'append'].includes(name) ? ['sample'] : [] };
+
+    it('accepts a correct store', sampled, async () => {
       const { verdict, history } = await verdictOf(
         name,
         changing(workload, (_, outcome) => outcome),
@@ -170,7 +172,7 @@ describe.each(allWorkloads.filter(({ name }) => name !== 'actions'))(
       expect(await recordedVerdict(name, history)).toMatch(/^VALID/);
     });
 
-    it.each(tried)('with a store that %s', async (behavior, storeFor) => {
+    it.each(tried)('with a store that %s', sampled, async (behavior, storeFor) => {
       const { verdict, history } = await verdictOf(name, storeFor(workload));
       expect([...history].some(({ type, process }) => type !== 'invoke' && process !== 'nemesis')).toBe(true);
       expect(verdict.conclusion === 'valid', verdict.sentence).toBe(legal.has(`${name}: ${behavior}`));

@@ -35,16 +35,14 @@ function emptied({ f, value }: Call, outcome: Outcome): Outcome {
   return Array.isArray(outcome.value) ? { type: 'ok', value: [] } : { type: 'ok' };
 }
 
-/** The built-in register, as a user's store would be run. A control run has a clock of its own, and so no defect. */
+/** The built-in register, as a user's store would be run. */
 function defective({ nodes }: Defect): System {
   const { isBuiltIn: _, ...store } = registerSystem({});
-  let clockOfRun: unknown;
   return {
     ...store,
     async openClient(node, ...rest) {
       const client = await store.openClient(node, ...rest);
-      clockOfRun ??= node.time;
-      const isHit = node.time === clockOfRun && nodes.includes(node.name);
+      const isHit = nodes.includes(node.name);
       return {
         close: () => client.close(),
         async invoke(call, signal) {
@@ -107,6 +105,18 @@ const defects = fc.record({
 });
 const lagging: Defect = { nodes: ['n2'], hasFaults: true, seed: 1 };
 const lost: Defect = { nodes: ['n1', 'n2', 'n3'], hasFaults: true, seed: 1 };
+
+it.each([lagging, lost])('a set without the data of $nodes', { tags: 'sample' }, async (defect) => {
+  const verdicts = await verdictsOf(
+    'set',
+    { consistency: 'monotonic-writes' },
+    { ...defect, hasFaults: false },
+  );
+  expect(verdicts).toEqual({
+    run: expect.stringMatching(/^INVALID/),
+    file: expect.stringMatching(/^INVALID/),
+  });
+});
 
 it.each(cases)('%s with %j', async (workload, level) => {
   const property = fc.property(defects, async (defect) => {

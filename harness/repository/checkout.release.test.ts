@@ -76,7 +76,7 @@ it.each([
   expect(stdout).toContain(`${source}:${original.split('\n').length}`);
 });
 
-it('blames the register for a crash before it has served', slow, async () => {
+it('blames the register for a crash before it has served', { ...slow, tags: 'sample' }, async () => {
   await edit("RegisterMap.prototype.hash = () => { throw new RangeError('a slip'); };");
   const { exitCode, stdout } = await faultline('test register --nodes 1 --nemesis none --seed 1 --json');
   expect(exitCode).toBe(1);

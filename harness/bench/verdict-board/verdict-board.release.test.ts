@@ -24,6 +24,7 @@ const plain: Combination = {
 interface Case extends Partial<Combination> {
   /** What the store must record, so that no case passes because nothing happened. */
   readonly events: readonly string[];
+  readonly tags?: 'sample';
 }
 
 const brokenThread = {
@@ -40,6 +41,7 @@ const sample: readonly Case[] = [
     habits: ['setup-job', 'exits-without-db', 'idle-worker', 'stops-on-io-error'],
     nemesis: ['kill:db', 'disk-error:db'],
     events: ['exits-without-db', 'idle-worker', 'stops-on-io-error'],
+    tags: 'sample',
   },
   {
     command: 'test',
@@ -63,6 +65,7 @@ const sample: readonly Case[] = [
     nemesis: ['kill:n1'],
     isSharded: true,
     events: ['crashes', 'loses-data'],
+    tags: 'sample',
   },
   // The store records each call that exceeds its rate limit.
   { command: 'test', workload: 'actions', habits: ['rate-limit'], events: [] },
@@ -82,10 +85,10 @@ const sample: readonly Case[] = [
   },
   { ...brokenThread, events: ['broken-thread'] },
   { ...brokenThread, accepted: ['crashes'], events: ['broken-thread', 'crashes'] },
-  { command: 'test', bug: 'fills-up', events: ['fills-up'] },
-  { command: 'test', bug: 'throttles-after-restart', events: ['throttles-after-restart'] },
-  { command: 'test', habits: ['throttles', 'rare-errors', 'cold-start'], events: [] },
-  { command: 'test', workload: 'set', bug: 'stopped-replica', events: ['stopped-replica'] },
+  { command: 'test', bug: 'fills-up', events: ['fills-up'], tags: 'sample' },
+  { command: 'test', bug: 'throttles-after-restart', events: ['throttles-after-restart'], tags: 'sample' },
+  { command: 'test', habits: ['throttles', 'rare-errors', 'cold-start'], events: [], tags: 'sample' },
+  { command: 'test', workload: 'set', bug: 'stopped-replica', events: ['stopped-replica'], tags: 'sample' },
   { command: 'test', layout: 'nodes', habits: ['sheds-load'], nemesis: ['kill:n1'], events: [] },
   { bug: 'type-error', events: ['type-error'] },
   { bug: 'segfaults-on-io-error', nemesis: ['disk-full:db'], events: ['segfaults-on-io-error'] },
@@ -112,9 +115,9 @@ describe.skipIf(!canSimulate())('the verdict agrees with the store', { timeout: 
   });
   afterAll(() => rm(root, { recursive: true, force: true }));
 
-  for (const [i, { events, ...changes }] of sample.entries()) {
+  for (const [i, { events, tags = [], ...changes }] of sample.entries()) {
     const combination = { ...plain, ...changes };
-    it(describeCombination(combination), async () => {
+    it(describeCombination(combination), { tags }, async () => {
       const observation = await runCombination(combination, server, join(root, String(i)));
       const decided = combination.bug === undefined ? /^correct and valid/ : /^buggy and invalid/;
       expect(`${gradeOf(combination, observation)}\n${observation.output}`).toMatch(decided);

@@ -88,7 +88,9 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
   }, 600_000);
   afterAll(() => program[Symbol.asyncDispose]());
 
-  it('is the same in another directory, with an adapter that computes, allocates, reads files and sets timers', async () => {
+  it('is the same in another directory, with an adapter that computes, allocates, reads files and sets timers', {
+    tags: 'sample',
+  }, async () => {
     const busy = `
       import { execFileSync } from 'node:child_process';
       import { readFile, writeFile } from 'node:fs/promises';
@@ -143,7 +145,7 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
     expectSame(await run({ ...without(config, 'nemesis', 'timeLimitMs', 'seed'), faults: base.directory }));
   });
 
-  it('is extended by a longer time limit', async () => {
+  it('is extended by a longer time limit', { tags: 'sample' }, async () => {
     const longer = await run({ ...config, timeLimitMs: timeLimitMs + 2_000 });
     expect(before(longer, timeLimitMs)).toEqual(before(base, timeLimitMs));
     expect(longer.ops.length).toBeGreaterThan(base.ops.length);

@@ -49,7 +49,7 @@ async function trialsIn({ path }: Workplace) {
 
 describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeout: 400_000 }, () => {
   // The second cluster is the first of a reused controller, and the third is its cold rerun.
-  it('keeps the violation of a trial whose rerun is valid', async () => {
+  it('keeps the violation of a trial whose rerun is valid', { tags: 'sample' }, async () => {
     await using place = await project({ 2: 'forgets' });
     const { exitCode, stderr } = await place.start(...fuzz);
     expect(stderr).toContain('[the rerun differed]');
