@@ -46,11 +46,10 @@ runs:
       shell: bash
       env:
         RESULTS: ${{ steps.results.outputs.path }}
-    # A run that was killed has not masked its logs. upload-artifact fails if a file name has one of these characters.
+    # upload-artifact fails if a file name has one of these characters.
     - if: always() && steps.results.outputs.path != ''
       run: |
         [ -d "$RESULTS" ] || exit 0
-        find "$RESULTS" -name nodes -prune -execdir sh -c '[ ! -e run.json ] || [ -e results.json ] || rm -rf nodes' \;
         find "$RESULTS" -depth -name '*[:"<>|*?]*' -execdir sh -c 'mv -- "$0" "$(printf %s "$0" | tr ":\"<>|*?" _______)"' {} \;
       shell: bash
       env:

@@ -7,6 +7,7 @@ import { isPlainStop } from '../harness/core/crash-logs/exit-kind.ts';
 import { crashExcerpt, crashReportBytes } from '../harness/core/crash-logs/process-log.ts';
 import type { NodeName, UnexpectedExit } from '../harness/core/environment.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
+import { LineMasker } from '../harness/core/secrets/line-masker.ts';
 import { outOfMemoryKills } from './machines/cgroup.ts';
 import type { MachineShell, ProcessExit } from './machines/machine-shell.ts';
 
@@ -38,6 +39,7 @@ export class ProcessMonitor {
   reported: Promise<void> = Promise.resolve();
   readonly #parts: MonitorParts;
   readonly #log: WriteStream;
+  readonly #masker = new LineMasker((bytes) => this.#log.write(bytes));
   #logTail = '';
   #process: MonitoredProcess | undefined;
 
@@ -55,6 +57,7 @@ export class ProcessMonitor {
 
   async start(shell: MachineShell, script: string): Promise<void> {
     const earlierOutOfMemoryKills = await outOfMemoryKills(shell);
+    this.#masker.flush();
     this.#logTail = '';
     const { promise: exited, resolve: resolveExited } = Promise.withResolvers<void>();
     const pid = await shell.start(script);
@@ -67,11 +70,12 @@ export class ProcessMonitor {
 
   close(): void {
     this.expectExit();
+    this.#masker.flush();
     this.#log.end();
   }
 
   onOutput(chunk: Buffer): void {
-    this.#log.write(chunk);
+    this.#masker.add(chunk);
     this.#logTail = (this.#logTail + chunk.toString('utf8')).slice(-crashReportBytes);
   }
 
@@ -112,6 +116,7 @@ export class ProcessMonitor {
   }
 
   #report(status: Omit<UnexpectedExit, 'node' | 'lastWords'>, cause: string): void {
+    this.#masker.flush();
     const lastWords = `${crashExcerpt(this.#logTail)}\n${cause}`.trim();
     this.#parts.onUnexpectedExit({ node: this.#parts.name, ...status, lastWords });
   }

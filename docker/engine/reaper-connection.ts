@@ -1,5 +1,6 @@
 // Starts the reaper (reaper/main.ts), a process that undoes what the run has done on the engine if the controller is killed.
 
+import { inheritedVariables } from '../../harness/core/process/node-variables.ts';
 import type { ProcessIdentity } from '../../harness/core/process/os-process.ts';
 import { scriptPath } from '../../harness/core/process/script-path.ts';
 import { spawnGroup } from '../../harness/core/process/spawn-group.ts';
@@ -26,7 +27,7 @@ export interface Reaper {
 export async function startReaper({ engine, ...job }: ReaperJob): Promise<Reaper> {
   const { identity, child, ended } = await spawnGroup({
     argv: [process.execPath, scriptPath('bundle/reaper.js'), JSON.stringify(job)],
-    env: engine,
+    env: { ...process.env, ...inheritedVariables(), ...engine },
     workingDirectory: job.directory,
     logFile: job.logFile,
     talk: 'piped',

@@ -49,6 +49,7 @@ export function finishRun(
     ...recordedNotes,
     ...(traitsOf(summary.environment).hasVirtualTime ? [] : causesOfSlowness(verdict, state, measures)),
     ...blockedNotes(verdict, state),
+    ...variableNotes(plan, state),
   ]);
   const ended = {
     verdict,
@@ -98,5 +99,14 @@ function blockedNotes({ conclusion }: Verdict, state: RunState): readonly string
   if (state.blockedNodes.length === 0 || !hasFailed) return [];
   return [
     `${state.blockedNodes.join(', ')} tried to reach a host outside the run, and nodes have no route out; if the store needs that host, add egress: true to the adapter`,
+  ];
+}
+
+/** A store that lacks a variable may fail with any message, so this is said after every failed start. */
+function variableNotes({ summary, system }: TestPlan, { problems }: RunState): readonly string[] {
+  const hasFailed = problems.some(({ isFailedStart }) => isFailedStart);
+  if (!hasFailed || system.isBuiltIn || !traitsOf(summary.environment).runsLocally) return [];
+  return [
+    "nodes do not inherit your shell's variables; if the store needs one, pass it on first in the command that the adapter's start returns, as in `NAME=${process.env.NAME}`",
   ];
 }

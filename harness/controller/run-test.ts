@@ -2,8 +2,8 @@
 // a problem of the run, and whatever was recorded until then is checked.
 
 import type { HarnessMeasures } from '../api/run.ts';
+import { maskNodeFiles } from '../core/secrets/mask-node-files.ts';
 import type { TestRun } from '../run-directory/finished-run.ts';
-import { maskLogs } from '../run-directory/mask-logs.ts';
 import { makeRunDirectory, RunDirectory, type RunKeeper } from '../run-directory/run-directory.ts';
 import {
   type Cluster,
@@ -59,9 +59,8 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   );
   state.directory.closeHistory();
   const { path } = state.directory;
-  // The simulator writes its nodes' logs until it exits.
-  if (path !== undefined && plan.environment.simulatesController !== true)
-    maskLogs(path, (text) => state.warn(text));
+  // A simulation's files are still in memory here, so they reach the disk masked.
+  if (path !== undefined) maskNodeFiles(path, (text) => state.warn(text));
   if ('error' in ending) state.fail(ending.error);
   const runControl = (control: TestPlan) => runTest(control, { ...options, observer: {} });
   return { run: await concludeRun(plan, state, ending, runControl), directory: state.directory };

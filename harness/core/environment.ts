@@ -28,6 +28,8 @@ export interface EnvironmentOptions extends api.EnvironmentOptions {
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
   /** Gets the progress of a slow start. A terminal does not keep it. If absent, that progress goes to `note`. */
   readonly onStep?: (text: string) => void;
+  /** The variables that the user's files mention. Nodes on this machine inherit only these and the common ones. */
+  readonly namedVariables?: readonly string[];
   /** The node to which each of these ports of localhost leads, from every node. */
   readonly localhostRoutes?: ReadonlyMap<number, NodeName>;
 }

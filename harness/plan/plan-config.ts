@@ -1,5 +1,6 @@
 // Plans a test whose config may name files or a running cluster: loads the adapter, the workload and recorded faults, and finds the nodes.
 
+import { resolve } from 'node:path';
 import type { TestPlan } from '../controller/state/test-plan.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
@@ -18,6 +19,7 @@ import { planTest } from './plan-test.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { refuseEndlessWarmUp, refuseMisplacedSettings } from './settings/misplaced-settings.ts';
 import { withImageEnvironment } from './system-image.ts';
+import { sourcesOf, variableNamesIn } from './user-files/named-variables.ts';
 import { previewMask } from './user-files/preview-mask.ts';
 import { withScenarioFile } from './user-files/scenario-file.ts';
 import {
@@ -57,7 +59,11 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...system, ...(await loadWorkload(config)) };
   const whole = await withOwnCalls(planTest(loaded), workloadFileOf(config));
-  const plan = withSavedConfig(withScenarioWorkload(whole, config), given);
+  const files = [given.system, given.workload]
+    .filter((file) => typeof file === 'string')
+    .filter(isSystemFile);
+  const namedVariables = variableNamesIn(sourcesOf(files.map((file) => resolve(file))));
+  const plan = withSavedConfig({ ...withScenarioWorkload(whole, config), namedVariables }, given);
   addPublicNames([plan.system.name, ...plan.summary.nodes]);
   const neverValid = whyNeverValid(plan, config);
   const warnings = [

@@ -4,6 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';
 import type { Node } from '../core/environment.ts';
 import { EnvironmentError } from '../core/errors.ts';
+import { maskSecrets } from '../core/secrets/known-secrets.ts';
 import type { System } from '../core/system.ts';
 import { tailOfLog } from '../facts/node-logs.ts';
 
@@ -21,7 +22,7 @@ export async function keepLogs(
     for (const file of files) {
       const name = ownName(file, files).replace(/(?<!\.(?:txt|log))$/, '.log');
       const to = resolve(directory, 'nodes', node.name, name === 'log.txt' ? 'own-log.txt' : name);
-      const end = (run: Run) => run(tailOfLog(file));
+      const end = async (run: Run) => maskSecrets(await run(tailOfLog(file)));
       if (to !== file) await keep(node, `its log ${file}`, end, to, note);
     }
   };

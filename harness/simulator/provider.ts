@@ -11,7 +11,7 @@ import { nanosPerMs } from '../core/time/clock.ts';
 import { type RunTime, realTime } from '../core/time/run-time.ts';
 import { mappingsVariable, sendCommand, simulationDirectory } from './commands.ts';
 import { SharedMoment } from './crash-moments.ts';
-import { type ShownImages, takeImages } from './images/image-view.ts';
+import { readShownImages, type ShownImages } from './images/image-view.ts';
 import { showProjectAbove } from './project-above-nodes.ts';
 import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
@@ -48,6 +48,7 @@ async function up({
   software,
   directory,
   needs,
+  namedVariables = [],
   signal,
   onUnexpectedExit,
 }: Parameters<EnvironmentProvider['up']>[0]): Promise<Environment> {
@@ -75,9 +76,9 @@ async function up({
   const moment = new SharedMoment();
   const tap = new SimulatedTap(names);
   const steps = new SimulatedSteps();
-  const mappings = takeMappings();
+  const mappings = JSON.parse(process.env[mappingsVariable] ?? '[]') as readonly PathMapping[];
   showProjectAbove([dirname(resolve(directory)), controller], mappings);
-  const shown = takeImages();
+  const shown = readShownImages();
   const containers = software?.containers;
   const imagesOf = (name: string): ShownImages | undefined => {
     const images = imagesOfNode(shown?.images ?? [], containers, name);
@@ -90,6 +91,7 @@ async function up({
       place,
       moment,
       mappings,
+      namedVariables,
       images: imagesOf(name),
       container: containers?.[name],
       hasDisk,
@@ -118,13 +120,6 @@ async function up({
     abandon,
     [Symbol.asyncDispose]: () => Promise.resolve(abandon()),
   };
-}
-
-/** Removes the variable, because nodes inherit the environment and must not see the real paths. */
-function takeMappings(): readonly PathMapping[] {
-  const text = process.env[mappingsVariable] ?? '[]';
-  delete process.env[mappingsVariable];
-  return JSON.parse(text) as readonly PathMapping[];
 }
 
 const streams = 'the simulator carries byte streams, not packets; use --env docker';

@@ -25,6 +25,7 @@ import { EnvironmentError } from '../core/errors.ts';
 import { stopSettings } from '../core/images/image-config.ts';
 import type { NodeContainer } from '../core/images/node-container.ts';
 import { commandError } from '../core/process/command-error.ts';
+import { inheritedVariables, pickVariables } from '../core/process/node-variables.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../core/process/os-process.ts';
 import { bundledScriptPath } from '../core/process/script-path.ts';
 import { signalProcesses } from '../core/process/signal-processes.ts';
@@ -46,8 +47,8 @@ import { SimulatedSyscallFaults } from './simulated-syscall-faults.ts';
 const machineVariable = 'SIM_MACHINE';
 /** Marks a command's processes, whose files no disk fault affects. */
 const toolVariable = 'SIM_TOOL';
-/** What a node with an image inherits from the controller: the PATH for this machine's tools, and settings that keep runs repeatable. */
-const inheritedByImages = ['PATH', 'JAVA_TOOL_OPTIONS', 'PYTHONDONTWRITEBYTECODE'];
+/** The simulation sets these to keep runs repeatable. */
+const repeatabilityVariables = ['JAVA_TOOL_OPTIONS', 'PYTHONDONTWRITEBYTECODE'];
 /** etcd waits 7 s for another leader before it ends. */
 const signalTimeoutMs = 20_000;
 /** For this long after its start, a process is killed at other moments than later. */
@@ -59,6 +60,7 @@ interface MachineParts {
   readonly moment: SharedMoment;
   /** Applied to the paths in commands and their environment. */
   readonly mappings: readonly PathMapping[];
+  readonly namedVariables: readonly string[];
   readonly images?: ShownImages | undefined;
   readonly container?: NodeContainer | undefined;
   /** Whether its disk can lose what was not synced. */
@@ -220,6 +222,7 @@ export class SimulatedMachine implements Node {
     const [file = '', ...args] = placed.argv;
     const { exitCode, all } = await execa(file, args, {
       env: { ...placed.env, [toolVariable]: '1' },
+      extendEnv: false,
       cwd: placed.workingDirectory,
       stdin: 'ignore',
       all: true,
@@ -372,14 +375,16 @@ export class SimulatedMachine implements Node {
     // JavaScript adapters may pass numbers.
     const shown = (text: string | number): string => mapPaths(String(text), this.#parts.mappings);
     const variables = Object.entries(defined(env)).map(([name, value]) => [name, shown(value)] as const);
-    const inherited = this.image === undefined ? [] : Object.keys(process.env);
-    const removed = inherited
-      .filter((name) => !inheritedByImages.includes(name))
-      .map((name) => [name, undefined] as const);
+    const all = inheritedVariables(this.#parts.namedVariables);
+    // An image has variables of its own, but this machine's tools need the PATH.
+    const inherited = {
+      ...(this.image ? { PATH: all.PATH } : all),
+      ...pickVariables(repeatabilityVariables),
+    };
     sendCommand('spawn');
     return {
       argv: argv.map((word) => shown(word)),
-      env: { ...Object.fromEntries([...removed, ...variables]), [machineVariable]: this.name },
+      env: { ...inherited, ...Object.fromEntries(variables), [machineVariable]: this.name },
       workingDirectory: this.#parts.directory,
     };
   }

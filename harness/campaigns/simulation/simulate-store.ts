@@ -8,6 +8,7 @@ import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { exitCodeOf, exitCodes } from '../../core/exit-codes.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
+import { maskNodeFiles } from '../../core/secrets/mask-node-files.ts';
 import { rememberStart } from '../../core/started-here.ts';
 import { writeJsonAtomically } from '../../core/write-atomically.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
@@ -23,7 +24,6 @@ import { variablesNamedIn } from '../../plan/user-files/named-variables.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import { saveComposeRecord } from '../../run-directory/compose-record.ts';
 import type { TestRun } from '../../run-directory/finished-run.ts';
-import { maskLogs } from '../../run-directory/mask-logs.ts';
 import { provenance } from '../../run-directory/provenance.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { makeRunDirectory } from '../../run-directory/run-directory.ts';
@@ -156,7 +156,8 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
       else reason ??= own;
     },
   });
-  maskLogs(runDirectory, onLine);
+  // In case the controller did not get that far.
+  maskNodeFiles(runDirectory, onLine);
   const failure = reason ?? 'the simulator exited without giving a reason';
   const hasFailed = ended.exitCode === simulatorFailure;
   if (!existsSync(join(runDirectory, 'run.json'))) {

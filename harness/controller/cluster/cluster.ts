@@ -22,7 +22,7 @@ export async function startEnvironment(plan: TestPlan, state: RunState): Promise
   const environment = await plan.environment.up({
     nodes: plan.summary.nodes,
     ports: plan.system.ports,
-    ...defined({ usualPorts, fixedPorts, software, folder }),
+    ...defined({ usualPorts, fixedPorts, software, folder, namedVariables: plan.namedVariables }),
     ...localhostOptions(plan.system, plan.summary.nodes),
     egress: plan.system.egress === true,
     clientNodes: clientNodes(plan.summary),

@@ -30,8 +30,11 @@ export function startError(
   const cause = errorLine(lastWords);
   if (missingSymbolVersion.test(cause)) return librariesAreTooOld(name, cause, node);
   if (!notRun.includes(code) && !(cannotOpen.test(cause) && namesProcess(cause, node))) return undefined;
+  const hint = /loading shared libraries/.test(cause)
+    ? '. If it needs LD_LIBRARY_PATH, set that in `start`'
+    : '';
   return new EnvironmentError(
-    `its process could not be started (exit code ${code})${cause === '' ? '' : `: ${cause}`}`,
+    `its process could not be started (exit code ${code})${cause === '' ? '' : `: ${cause}`}${hint}`,
     { node: name },
   );
 }

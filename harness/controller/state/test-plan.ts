@@ -21,6 +21,8 @@ export interface TestPlan {
   readonly system: System;
   /** Hides the values that may be secrets. Absent if the plan was not made from a config. */
   readonly maskSecrets?: (text: string) => string;
+  /** The environment variables that the adapter's or the workload's file mentions. */
+  readonly namedVariables?: readonly string[];
   /** Absent if the system lists none. */
   readonly settings?: SettingValues;
   /** The names in `--settings`. */

@@ -25,17 +25,14 @@ export interface SpawnOptions {
   readonly argv: readonly string[];
   /** A wrapper that execs `argv`. It closes file descriptor 3 on success, or writes an error message to it. */
   readonly launcher?: readonly string[];
-  /** Added to the environment of this process. Undefined removes a variable. */
-  readonly env: Readonly<Record<string, string | undefined>>;
+  /** The whole environment: the process inherits nothing. */
+  readonly env: Readonly<NodeJS.ProcessEnv>;
   readonly workingDirectory: string;
   /** Receives standard error, and also standard output unless that is piped. */
   readonly logFile: string;
   /** `piped`: standard input and output are connected to this process. */
   readonly talk: 'piped' | 'none';
 }
-
-/** Many servers are installed in these directories, which are not on a regular user's PATH. */
-const adminPath = ':/usr/sbin:/sbin';
 
 /**
  * Throws EnvironmentError if the process cannot be started. Without a launcher, returns in the same
@@ -49,7 +46,7 @@ export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
   const log = openSync(options.logFile, 'a');
   const child = spawn(file, args, {
     cwd: options.workingDirectory,
-    env: { ...process.env, PATH: (process.env['PATH'] ?? '') + adminPath, ...options.env },
+    env: options.env,
     detached: true,
     stdio: [
       ...(options.talk === 'piped' ? (['pipe', 'pipe', log] as const) : (['ignore', log, log] as const)),

@@ -22,9 +22,13 @@ export function addPublicNames(names: readonly string[]): void {
   pattern = undefined;
 }
 
+export function knownSecrets(): readonly string[] {
+  return [...secrets].filter((secret) => !publicNames.has(secret));
+}
+
 /** Hides the known secrets, and the password of any URL. */
 export function maskSecrets(text: string, hide = (_secret: string): string => masked): string {
-  pattern ??= patternOf([...secrets].filter((secret) => !publicNames.has(secret)));
+  pattern ??= patternOf(knownSecrets());
   return text
     .replaceAll(pattern, hide)
     .replaceAll(urlPassword, (_whole, start: string, password: string) => start + hide(password));

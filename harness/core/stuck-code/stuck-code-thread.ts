@@ -26,7 +26,9 @@ setInterval(() => {
 function stopProcess(): void {
   const onlyNodes = Atomics.load(shared.onlyNodes, 0) === 1;
   // User code may be in a system call, where the debugger cannot pause it.
-  if (!onlyNodes) killSoon();
+  const fallback = onlyNodes
+    ? undefined
+    : killSoon(() => report('a synchronous call in the adapter or workload, such as execFileSync,'));
   const files = new Map<string, string>();
   const session = new Session();
   session.connectToMainThread();
@@ -42,11 +44,9 @@ function stopProcess(): void {
     const evaluate = (expression: string, then?: () => void): void =>
       session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression }, then);
     const abort = (): void => {
+      clearTimeout(fallback);
       killSoon();
-      writeSync(
-        2,
-        `faultline: ${where} has blocked the event loop for ${stuckSeconds} s, so the run was aborted; ${advice}\n`,
-      );
+      report(where);
       // Keep Node.js from printing a message about the debugger.
       closeSync(2);
       evaluate(`process.exit(${exitCodes.harnessFailure})`);
@@ -59,8 +59,18 @@ function stopProcess(): void {
   session.post('Debugger.pause');
 }
 
-function killSoon(): void {
-  setTimeout(() => process.kill(process.pid, 'SIGKILL'), 5_000);
+function report(culprit: string): void {
+  writeSync(
+    2,
+    `faultline: ${culprit} has blocked the event loop for ${stuckSeconds} s, so the run was aborted; ${advice}\n`,
+  );
+}
+
+function killSoon(explain?: () => void): NodeJS.Timeout {
+  return setTimeout(() => {
+    explain?.();
+    process.kill(process.pid, 'SIGKILL');
+  }, 5_000);
 }
 
 /** Each place is a URL with its line and column, innermost first. */

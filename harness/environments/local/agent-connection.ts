@@ -3,6 +3,7 @@
 import { dirname } from 'node:path';
 import { markVariable } from '../../core/clean-up/ledger.ts';
 import { logTail } from '../../core/crash-logs/process-log.ts';
+import { inheritedVariables } from '../../core/process/node-variables.ts';
 import {
   eventually,
   killGroup,
@@ -67,7 +68,8 @@ export class AgentConnection {
   ): Promise<AgentConnection> {
     const leader = await spawnGroup({
       argv: [...wrapper, process.execPath, bundledScriptPath('harness/environments/local/agent/main.ts')],
-      env: { [markVariable]: mark },
+      // The nodes inherit them.
+      env: { ...inheritedVariables(), [markVariable]: mark },
       workingDirectory: dirname(logFile),
       logFile,
       talk: 'piped',

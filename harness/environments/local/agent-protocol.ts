@@ -64,6 +64,8 @@ export interface AgentProtocol {
     ask: ProcessSpec & {
       readonly node: NodeName;
       readonly logFile: string;
+      /** To mask in the log. */
+      readonly secrets: readonly string[];
       readonly launcher: readonly string[];
     };
     reply: ProcessIdentity;

@@ -31,6 +31,7 @@ export interface LocalParts {
   readonly ledger: Ledger;
   readonly mark: string;
   readonly limits: SignalLimits;
+  readonly namedVariables: readonly string[];
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
 }
 

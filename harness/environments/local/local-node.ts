@@ -25,11 +25,13 @@ import {
   makeLossyDisk,
   syncDisk,
 } from '../../core/process/lossy-disk.ts';
+import { pickVariables } from '../../core/process/node-variables.ts';
 import { liveProcesses, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { parseRecentFiles, recentFilesScript } from '../../core/process/recent-files.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
 import { bundledScriptPath } from '../../core/process/script-path.ts';
 import { portsBoundBy } from '../../core/process/tcp-sockets.ts';
+import { knownSecrets } from '../../core/secrets/known-secrets.ts';
 import type { AgentConnection } from './agent-connection.ts';
 import type { ClusterAddresses } from './agent-protocol.ts';
 import { filesWrittenBy } from './written-files.ts';
@@ -41,6 +43,7 @@ interface NodeParts {
   readonly agent: AgentConnection;
   readonly ledger: Ledger;
   readonly limits: SignalLimits;
+  readonly namedVariables: readonly string[];
 }
 
 export class LocalNode implements Node {
@@ -153,7 +156,7 @@ export class LocalNode implements Node {
     this.argv = command.argv;
     const launcher = this.#tracer?.launcher ?? [];
     const ask = { kind: 'start' as const, node: this.name, ...this.#processSpec(command), logFile, launcher };
-    this.#process = await this.#parts.agent.ask(ask);
+    this.#process = await this.#parts.agent.ask({ ...ask, secrets: knownSecrets() });
     this.groups.push(this.#process);
   }
 
@@ -199,6 +202,7 @@ export class LocalNode implements Node {
   }
 
   #processSpec({ argv, env = {} }: Command) {
-    return { argv, env, workingDirectory: this.#parts.directory };
+    const { namedVariables, directory } = this.#parts;
+    return { argv, env: { ...pickVariables(namedVariables), ...env }, workingDirectory: directory };
   }
 }

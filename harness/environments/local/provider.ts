@@ -36,7 +36,16 @@ export function localEnvironment(options: LocalOptions = {}): EnvironmentProvide
 type UpOptions = Parameters<EnvironmentProvider['up']>[0];
 
 async function up(
-  { nodes, ports, directory: runDirectory, signal, needs, onUnexpectedExit, onLost }: UpOptions,
+  {
+    nodes,
+    ports,
+    directory: runDirectory,
+    signal,
+    needs,
+    namedVariables = [],
+    onUnexpectedExit,
+    onLost,
+  }: UpOptions,
   { ports: portRange, seed = 0, limits = {} }: LocalOptions,
 ): Promise<Environment> {
   validateNodes(nodes);
@@ -62,7 +71,7 @@ async function up(
     },
   };
   const wrapper = needsDisks && noMounts === undefined ? mountNamespaceWrapper : [];
-  // The nodes inherit the agent's environment, and must reach each other directly.
+  // The nodes inherit NO_PROXY from the agent.
   bypassProxies('127.0.0.1');
   const agent = await AgentConnection.open(join(directory, 'nodes', 'agent.log'), mark, listeners, wrapper);
   try {
@@ -84,6 +93,7 @@ async function up(
       agent,
       ledger,
       mark,
+      namedVariables,
       onUnexpectedExit,
       limits: { ...defaultLimits, ...limits },
     });

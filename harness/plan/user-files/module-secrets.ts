@@ -1,7 +1,8 @@
 // Finds the secrets of a user's file and of the files that it imports.
 
+import { pickVariables } from '../../core/process/node-variables.ts';
 import { credentialWords, secretsOfVariable, urlPasswordsIn } from '../../core/secrets/find-secrets.ts';
-import { sourcesOf, variablesIn } from './named-variables.ts';
+import { sourcesOf, variableNamesIn } from './named-variables.ts';
 
 /** As in `password: process.env.LOGIN`, `Bearer ${process.env.LOGIN}` or `db://app:${process.env.LOGIN}@db`. */
 const credentialUses = [
@@ -14,7 +15,7 @@ export function secretsOfModule(file: string, environment = process.env): readon
   const text = sources.join('\n');
   const marked = credentialUses.flatMap((use) => Array.from(text.matchAll(use), ([, name]) => name));
   return [
-    ...Object.entries(variablesIn(sources, environment)).flatMap(([name, value]) =>
+    ...Object.entries(pickVariables(variableNamesIn(sources), environment)).flatMap(([name, value]) =>
       secretsOfVariable(name, value, marked.includes(name)),
     ),
     ...urlPasswordsIn(text),

@@ -1,12 +1,13 @@
-// Chooses the environment variables that enter a simulation. All others would change the run needlessly.
+// Finds the environment variables that the user's files mention. No others of the user's reach a node or enter a simulation.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { isAbsolute } from 'node:path';
+import { commonVariables, pickVariables } from '../../core/process/node-variables.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 
-/** The simulation sets these itself, or has no use for them. */
-const fixedVariables = ['HOME', 'LANG', 'PATH', 'PWD', 'OLDPWD', '_'];
+/** Environments set these themselves, or have no use for them. */
+const fixedVariables = [...commonVariables, 'PWD', 'OLDPWD', '_'];
 
 const namePatterns = [
   /\b[A-Z][A-Z0-9_]{2,}\b/g,
@@ -21,7 +22,7 @@ export function variablesNamedIn(
   modules: readonly string[],
   environment: NodeJS.ProcessEnv = process.env,
 ): Readonly<Record<string, string>> {
-  return variablesIn(sourcesOf(modules), environment);
+  return pickVariables(variableNamesIn(sourcesOf(modules)), environment);
 }
 
 /** The texts of these modules, and of the files that they import by path. */
@@ -36,18 +37,9 @@ export function sourcesOf(modules: readonly string[]): readonly string[] {
   return sources;
 }
 
-export function variablesIn(
-  sources: readonly string[],
-  environment: NodeJS.ProcessEnv,
-): Readonly<Record<string, string>> {
-  const names = new Set(
-    sources.flatMap((source) => namePatterns.flatMap((pattern) => source.match(pattern) ?? [])),
-  );
-  return Object.fromEntries(
-    Object.entries(environment).flatMap(([name, value = '']) =>
-      names.has(name) && !fixedVariables.includes(name) ? [[name, value]] : [],
-    ),
-  );
+export function variableNamesIn(sources: readonly string[]): readonly string[] {
+  const names = sources.flatMap((source) => namePatterns.flatMap((pattern) => source.match(pattern) ?? []));
+  return [...new Set(names)].filter((name) => !fixedVariables.includes(name));
 }
 
 function importedFiles(file: string, source: string): readonly string[] {

@@ -37,9 +37,8 @@ export function imageView(images: readonly UnpackedImage[], simulator: string, r
   };
 }
 
-/** Removes the variable, because nodes inherit the environment. Undefined if the store has no image. */
-export function takeImages(): ShownImages | undefined {
+/** Undefined if the store has no image. */
+export function readShownImages(): ShownImages | undefined {
   const text = process.env[imagesVariable];
-  delete process.env[imagesVariable];
   return text === undefined ? undefined : (JSON.parse(text) as ShownImages);
 }

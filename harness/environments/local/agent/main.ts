@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import { Ledger } from '../../../core/clean-up/ledger.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { jsonLine, replyTo } from '../../../core/process/request-channel.ts';
+import { maskNodeFiles } from '../../../core/secrets/mask-node-files.ts';
 import type { AgentProtocol, AskOf, ClusterAddresses } from '../agent-protocol.ts';
 
 import { directConnections } from './direct-connections.ts';
@@ -22,6 +23,8 @@ interface Cluster {
 
 let cluster: Cluster | undefined;
 const recorder = new TrafficRecorder();
+/** The run directory, until the controller ends the run, and so masks the nodes' files itself. */
+let directoryToMask: string | undefined;
 let checkRoutes: (() => void) | undefined;
 
 async function up({
@@ -36,6 +39,7 @@ async function up({
   const onExit = (event: object) => void process.stdout.write(jsonLine(event));
   const onStart = (node: string) => recorder.noteStart(node);
   cluster = { network, processes: new NodeProcesses(Ledger.open(directory, owner), { onStart, onExit }) };
+  directoryToMask = directory;
   return network.addresses;
 }
 
@@ -71,12 +75,14 @@ async function handleRequest(ask: AskOf<keyof AgentProtocol>): Promise<unknown> 
     case 'end':
       break;
   }
+  directoryToMask = undefined;
   return processes.end();
 }
 
 // Also runs after an uncaught exception.
 process.on('exit', () => {
   cluster?.processes.killAll();
+  if (directoryToMask !== undefined) maskNodeFiles(directoryToMask, console.error);
 });
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => process.exit(1));
 

@@ -1,6 +1,6 @@
 // Manages each node's process tree. A signal counts as successful once the operating system shows its effect.
 
-import { statSync } from 'node:fs';
+import { rmSync, statSync } from 'node:fs';
 import { type Ledger, markVariable } from '../../../core/clean-up/ledger.ts';
 import { isPlainStop } from '../../../core/crash-logs/exit-kind.ts';
 import { crashLog } from '../../../core/crash-logs/process-log.ts';
@@ -20,9 +20,11 @@ import {
 import { stateAfter } from '../../../core/process/running-node.ts';
 import { signalProcesses } from '../../../core/process/signal-processes.ts';
 import { type GroupLeader, spawnGroup } from '../../../core/process/spawn-group.ts';
+import { addSecrets } from '../../../core/secrets/known-secrets.ts';
 import type { AskOf, ExitEvent, ReplyTo } from '../agent-protocol.ts';
 import { findForeignListener } from './find-foreign-listener.ts';
 import { loopback } from './free-ports.ts';
+import { openLogPipe } from './log-pipe.ts';
 
 interface NodeProcess {
   readonly node: NodeName;
@@ -31,6 +33,7 @@ interface NodeProcess {
   readonly mark: string;
   /** The node's directory. */
   readonly directory: string;
+  readonly drainLog: () => void;
   /** The harness has sent a terminating signal. */
   exitExpected: boolean;
   /** The leader has exited; its children may still be alive. */
@@ -76,6 +79,7 @@ export class NodeProcesses {
       });
     }
     if (previous !== undefined) await stopProcess(previous);
+    previous?.drainLog();
     for (const [name, port] of ports) {
       if (await acceptsConnections({ host: loopback, port })) {
         throw new EnvironmentError(`${node}: its port ${port} (${name}) is in use by another process`, {
@@ -120,6 +124,7 @@ export class NodeProcesses {
       nodeProcess.exitExpected = true;
       killGroup(nodeProcess.identity);
       for (const { pid } of processesOf(nodeProcess)) send(pid, 'SIGKILL');
+      nodeProcess.drainLog();
     }
   }
 
@@ -142,17 +147,22 @@ export class NodeProcesses {
     env,
     workingDirectory,
     logFile,
+    secrets,
   }: AskOf<'start'>): Promise<ProcessIdentity> {
-    const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
+    addSecrets(secrets);
+    const pipe = await openLogPipe(logFile);
+    const logStart = statSync(logFile).size;
     const mark = `${process.env[markVariable]}.${node}`;
-    const leader = await spawnGroup({
+    const starting = spawnGroup({
       argv,
       launcher,
-      env: { ...env, [nodeVariable]: mark },
+      env: { ...process.env, ...env, [nodeVariable]: mark },
       workingDirectory,
-      logFile,
+      logFile: pipe.path,
       talk: 'none',
-    }).catch(({ message }: Error) => {
+    });
+    rmSync(pipe.path);
+    const leader = await starting.catch(({ message }: Error) => {
       throw new EnvironmentError(`${node}: ${message}`, { node });
     });
     const { identity } = leader;
@@ -162,6 +172,7 @@ export class NodeProcesses {
       identity,
       mark,
       directory: workingDirectory,
+      drainLog: pipe.drain,
       exitExpected: false,
       hasExited: false,
     };
@@ -181,6 +192,7 @@ export class NodeProcesses {
     recorded: Promise<string>,
   ): Promise<void> {
     const { code, signal } = await leader.ended;
+    nodeProcess.drainLog();
     nodeProcess.hasExited = true;
     const { node, identity, exitExpected: expected } = nodeProcess;
     const lastWords = expected && isPlainStop({ code, signal }) ? '' : crashLog(logFile, logStart);

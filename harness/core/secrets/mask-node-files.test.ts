@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { addSecrets } from '../core/secrets/known-secrets.ts';
-import { maskLogs } from './mask-logs.ts';
+import { addSecrets } from './known-secrets.ts';
+import { maskNodeFiles } from './mask-node-files.ts';
 
 it('masks a log in place, also across its blocks, and leaves data and core files', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-logs-'));
@@ -14,7 +14,7 @@ it('masks a log in place, also across its blocks, and leaves data and core files
   const files = ['log.txt', 'core', 'data/log.txt'];
   for (const file of files) await writeFile(join(node, file), text('s3crét-77'));
   addSecrets(['s3crét-77']);
-  maskLogs(directory, expect.unreachable);
+  maskNodeFiles(directory, expect.unreachable);
   const [log, ...others] = await Promise.all(files.map((file) => readFile(join(node, file), 'utf8')));
   expect(log === text('*'.repeat(10))).toBe(true);
   expect(others.map((other) => other === text('s3crét-77'))).toEqual([true, true]);

@@ -1,15 +1,14 @@
-// Masks the secrets in what the nodes of a run have written. Each byte becomes `*`, so that recorded offsets and line numbers stay right.
+// Masks the secrets in the files that nodes write themselves, and so past any LineMasker. Each byte becomes `*`, so that recorded offsets stay right.
 
 import { closeSync, existsSync, openSync, readdirSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { maskSecrets } from '../core/secrets/known-secrets.ts';
+import { maskSecrets } from './known-secrets.ts';
+import { maxSecretBytes } from './line-masker.ts';
 
 const blockBytes = 2 ** 20;
-/** Longer than any secret's line, so that each is whole in some block. */
-const overlapBytes = 2 ** 14;
 
 /** Call this once the nodes have stopped. Data directories stay as they are. `warn` gets a line for each file or directory that could not be masked. */
-export function maskLogs(runDirectory: string, warn: (text: string) => void): void {
+export function maskNodeFiles(runDirectory: string, warn: (text: string) => void): void {
   const nodes = join(runDirectory, 'nodes');
   if (existsSync(nodes)) maskEntries(nodes, 1, warn);
 }
@@ -33,7 +32,7 @@ function maskFile(path: string): void {
   const block = Buffer.allocUnsafe(blockBytes);
   const descriptor = openSync(path, 'r');
   try {
-    for (let at = 0; ; at += blockBytes - overlapBytes) {
+    for (let at = 0; ; at += blockBytes - maxSecretBytes) {
       const length = readSync(descriptor, block, 0, blockBytes, at);
       const text = block.toString('latin1', 0, length);
       // Such as a core file or an archive.
