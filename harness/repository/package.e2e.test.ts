@@ -50,6 +50,12 @@ describe('the packed package', () => {
     expect(files.filter((file) => notForUsers.test(file) && !details.includes(file))).toEqual([]);
   });
 
+  it('has no file that the tools of the project around it would compile or run', () => {
+    const ofOtherTools =
+      /\.(?:go|rs|java|kt|scala|cs|csproj)$|(?:^|\/)(?:go\.(?:mod|work)|Cargo\.toml|pom\.xml|conftest\.py|test_[^/]*\.py|tsconfig\.json)$|_test\.py$/;
+    expect(paths.filter((path) => ofOtherTools.test(path))).toEqual([]);
+  });
+
   it('has every file that its documents link to', () => {
     const documents = paths.filter((path) => path.endsWith('.md') && !path.startsWith('dist/'));
     const targets = documents.flatMap((path) =>

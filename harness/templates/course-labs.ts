@@ -76,7 +76,7 @@ export function labFiles(lab: CourseLab): readonly LabFile[] {
   ];
   const goFile = (path: string, source: string): LabFile => ({
     path: `${lab}/${path}.go`,
-    text: sourceOf(`${source}.go`)
+    text: sourceOf(`${source}.go.txt`)
       .replaceAll('"6.5840/', `"${module}/`)
       .replace('package tester', `package ${persister.replace(suffix, '')}`),
   });
