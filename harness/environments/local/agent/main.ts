@@ -82,7 +82,8 @@ async function handleRequest(ask: AskOf<keyof AgentProtocol>): Promise<unknown> 
 // Also runs after an uncaught exception.
 process.on('exit', () => {
   cluster?.processes.killAll();
-  if (directoryToMask !== undefined) maskNodeFiles(directoryToMask, console.error);
+  if (directoryToMask !== undefined)
+    maskNodeFiles(directoryToMask, (text) => process.stderr.write(`${text}\n`));
 });
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => process.exit(1));
 
