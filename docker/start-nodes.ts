@@ -215,10 +215,7 @@ export async function startNodes(
     boundFiles.set(engine, await prepareBoundFiles(engine, containers ?? {}, volume));
   }
   const isService = (name: string): boolean => containers?.[name]?.isService === true;
-  const names = await ServiceNames.up(
-    [...helperOf].flatMap(([name, helper]) => (isService(name) ? helper : [])),
-    (text) => wanted.note?.(text),
-  );
+  const names = await ServiceNames.up(helperOf, containers ?? {}, (text) => wanted.note?.(text));
   return Promise.all(
     [...helperOf].map(([name, helper], index) => {
       const clock = clockRequest(needs, engineOf(name));

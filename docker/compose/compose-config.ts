@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 
 export interface ComposeConfig {
+  readonly name?: string;
   readonly services?: Readonly<Record<string, ServiceConfig>>;
   readonly volumes?: Readonly<Record<string, ResourceConfig | null>>;
   readonly networks?: Readonly<Record<string, ResourceConfig | null>>;
@@ -12,6 +13,8 @@ export interface ComposeConfig {
 
 /** A volume, network, secret or config. */
 export interface ResourceConfig {
+  /** As the engine knows it. */
+  readonly name?: string;
   readonly external?: unknown;
   readonly internal?: boolean;
   readonly enable_ipv6?: boolean;

@@ -9,6 +9,7 @@ import { type HealthTiming, signalNumber } from '../../harness/core/images/image
 import type { NodeContainer, Ulimit } from '../../harness/core/images/node-container.ts';
 import { type ComposeConfig, durationMs, nodesOfService, type ServiceConfig } from './compose-config.ts';
 import { type Binds, mountsOf } from './service-mounts.ts';
+import { type NamesByNode, namesOfService } from './service-names.ts';
 import { networkOf, staticAddressesOf } from './service-network.ts';
 import { restrictionsOf } from './service-restrictions.ts';
 
@@ -20,6 +21,8 @@ export interface Service {
   /** As the Compose file names it. If it is built, the container has it under another name. */
   readonly image?: string;
   readonly container: NodeContainer;
+  /** Replicas differ in them, so `container` has none. */
+  readonly aliases: NamesByNode;
   readonly build?: ImageBuild;
   readonly dependsOn: Readonly<Record<string, Condition>>;
   /** As in an image's configuration: `NONE`, or `CMD` or `CMD-SHELL` and a command. Default: the image's. */
@@ -47,16 +50,19 @@ export function composeServices(config: ComposeConfig, binds: Binds, directory =
   const names = entries.map(([name]) => name);
   return entries.map(([name, service]) => {
     const dependencies = Object.entries(service.depends_on ?? {}).filter(([other]) => names.includes(other));
+    const { aliases, hiddenNames } = namesOfService(name, service, config);
     const { disable, test } = service.healthcheck ?? {};
     return {
       name,
       nodes: nodesOfService(name, service),
+      aliases,
       container: {
         images: [imageOf(service, entries)],
         isService: true,
         ...processOf(service),
         ...defined({ restrictions: restrictionsOf(service, directory) }),
-        ...networkOf(name, service, config),
+        ...networkOf(service, config),
+        hiddenNames,
         mounts: mountsOf(service, config, binds),
       },
       ...defined({

@@ -142,9 +142,7 @@ networks: { edge: { external: true } }`);
     const { services } = await read(
       service(`scale: 2, command: echo $$HOME, volumes: ${volumes}`, 'volumes: { both: }'),
     );
-    expect(services).toMatchObject([
-      { nodes: ['a-1', 'a-2'], container: { cmd: ['echo', '$HOME'], aliases: ['a'] } },
-    ]);
+    expect(services).toMatchObject([{ nodes: ['a-1', 'a-2'], container: { cmd: ['echo', '$HOME'] } }]);
     expect(services[0]?.container.mounts).toEqual([
       { target: '/both', kind: 'volume', sharedAs: 'shared-1' },
       { target: '/conf', kind: 'directory', isReadOnly: true },

@@ -27,6 +27,14 @@ export function asksForAddress(query: Buffer): boolean {
   return typeAt + 2 <= query.length && query.readUInt16BE(typeAt) === typeA;
 }
 
+/** In lower case. */
+export function askedName(message: Buffer): string {
+  const labels: string[] = [];
+  for (let at = dnsHeaderBytes, length = message[at]; length; at += 1 + length, length = message[at])
+    labels.push(message.toString('latin1', at + 1, at + 1 + length));
+  return labels.join('.').toLowerCase();
+}
+
 /** The reply without the A and AAAA records of these addresses. If no record is left, the name does not exist. */
 export function withoutAddresses(reply: Buffer, addresses: readonly string[]): Buffer {
   const questionEnd = nameEnd(reply, dnsHeaderBytes) + 4;

@@ -1,17 +1,21 @@
-// Leaves stopped services out of a node's DNS answers. The engine cannot do that, because a service's names belong to its helper, which
-// keeps running. So the node's queries are redirected here, and passed on to the engine's resolver.
+// Leaves stopped services, and those on a project's other networks, out of a node's DNS answers. The engine cannot do that, because a
+// service's names belong to its helper, which keeps running on the run's one network. So the node's queries
+// are redirected here, and passed on to the engine's resolver.
 
 import { createSocket, type RemoteInfo } from 'node:dgram';
 import { getServers } from 'node:dns';
 import { once } from 'node:events';
 import { runCommand } from '../../harness/network/firewall/run-command.ts';
 import { emptyResolverAddress } from '../../harness/network/helper/protocol.ts';
-import { dnsHeaderBytes, withoutAddresses } from './dns-messages.ts';
+import { askedName, dnsHeaderBytes, withoutAddresses } from './dns-messages.ts';
 
 const idCount = 2 ** 16;
 
-/** `hidden` returns the addresses to leave out. Lasts as long as the helper. Throws if the queries cannot be redirected. */
-export async function startNameFilter(iptables: string, hidden: () => readonly string[]): Promise<void> {
+/** `hidden` returns the addresses to leave out for a name. Lasts as long as the helper. Throws if the queries cannot be redirected. */
+export async function startNameFilter(
+  iptables: string,
+  hidden: (name: string) => readonly string[],
+): Promise<void> {
   const [resolver = ''] = getServers();
   const [clients, upstream] = [createSocket('udp4'), createSocket('udp4')];
   // Clients may use the same ID, so each query is passed on under a new one.
@@ -29,7 +33,12 @@ export async function startNameFilter(iptables: string, hidden: () => readonly s
     if (query === undefined) return;
     pending.delete(reply.readUInt16BE(0));
     reply.writeUInt16BE(query.id, 0);
-    clients.send(withoutAddresses(reply, hidden()), query.client.port, query.client.address, () => {});
+    clients.send(
+      withoutAddresses(reply, hidden(askedName(reply))),
+      query.client.port,
+      query.client.address,
+      () => {},
+    );
   });
   await once(clients.bind(0, emptyResolverAddress), 'listening');
   await once(upstream.bind(0), 'listening');

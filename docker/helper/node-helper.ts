@@ -64,7 +64,10 @@ export class NodeHelper {
         await this.#inTurn(() => routeLocalhost(tools.firewalls.programs.get('v4') ?? 'iptables', ask));
         return null;
       case 'filter-names':
-        await startNameFilter(tools.firewalls.programs.get('v4') ?? 'iptables', () => this.#hiddenAddresses);
+        await startNameFilter(tools.firewalls.programs.get('v4') ?? 'iptables', (name) => [
+          ...this.#hiddenAddresses,
+          ...ask.hidden.flatMap(({ names, addresses }) => (names.includes(name) ? addresses : [])),
+        ]);
         return null;
       case 'hide-addresses':
         this.#hiddenAddresses = ask.addresses;

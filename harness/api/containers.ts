@@ -51,6 +51,8 @@ export interface NodeContainer {
   readonly hostname?: string;
   /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
   readonly aliases?: readonly string[];
+  /** By node: those of its names that must not lead there from this container, in lower case. */
+  readonly hiddenNames?: Readonly<Record<string, readonly string[]>>;
   /** Set for a Compose service. It looks up other nodes by DNS, and its own names do not resolve between an exit and the next start. */
   readonly isService?: true;
   /** Lines of its /etc/hosts. The address `host-gateway` stands for the Docker host. */

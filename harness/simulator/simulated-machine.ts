@@ -103,6 +103,8 @@ export class SimulatedMachine implements Node {
     if (container !== undefined)
       sendCommand('hostname', name, container.hostname ?? name, ...(container.aliases ?? []));
     if (container?.isService) sendCommand('use-dns', name);
+    for (const [other, names] of Object.entries(container?.hiddenNames ?? {}))
+      sendCommand('hide-names', name, other, ...names);
     // A simulated network has no `host-gateway`.
     for (const host of container?.extraHosts ?? [])
       if (isIP(host.address) !== 0) sendCommand('extra-host', name, host.address, host.name);

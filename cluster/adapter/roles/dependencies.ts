@@ -5,11 +5,12 @@ import type { NodeLayout } from './layout.ts';
 
 /** Those that it waits for, and those whose host name is in its command or environment. */
 export function dependenciesOf(user: NodeLayout, nodes: readonly NodeLayout[]): readonly Dependency[] {
-  const { entrypoint = [], cmd = [], env = {} } = user.service?.container ?? {};
+  const { entrypoint = [], cmd = [], env = {}, hiddenNames = {} } = user.service?.container ?? {};
   // Neither the scheme of a URL nor a part of a path, such as /var/db, is a host name.
   const words = new Set(
     [...entrypoint, ...cmd, ...Object.values(env)]
       .join(' ')
+      .toLowerCase()
       .replaceAll(/\w*:?\/\//g, ' ')
       .match(/(?<![\w./-])[\w.-]+/g),
   );
@@ -17,11 +18,11 @@ export function dependenciesOf(user: NodeLayout, nodes: readonly NodeLayout[]): 
     const wait = user.waitsFor.get(other.name);
     if (wait === 'healthy' || wait === 'ready') return { node: other.name, condition: 'healthy' };
     if (wait !== undefined) return { node: other.name, condition: 'started' };
-    return other !== user && hostNames(other).some((name) => words.has(name)) ? { node: other.name } : [];
+    const names = hostNames(other).filter((name) => !hiddenNames[other.name]?.includes(name));
+    return other !== user && names.some((name) => words.has(name)) ? { node: other.name } : [];
   });
 }
 
 function hostNames({ name, service }: NodeLayout): readonly string[] {
-  const { hostname = name, aliases = [] } = service?.container ?? {};
-  return [name, hostname, ...aliases, ...(service?.staticAddresses ?? [])];
+  return [name.toLowerCase(), ...(service?.aliases[name] ?? []), ...(service?.staticAddresses ?? [])];
 }

@@ -85,6 +85,7 @@ export function softwareOfRoles(
     const replacement = replaced.get(name);
     containers[name] = {
       ...container,
+      ...(service && { aliases: service.aliases[name] ?? [] }),
       images: images ?? (replacement === undefined ? container.images : [replacement]),
     };
     const build = service?.build ?? (dockerfile === undefined ? undefined : { dockerfile, context });

@@ -40,8 +40,13 @@ await describeDocker('the keys of a Compose file', (engine) => {
         'utf8',
       );
       // The greeting is a secret of the project too, so the log masks it.
-      const seen = 'sees: ************* appended / /run: secrets /scratch: / 750 4 127.0.0.7';
-      expect(log.match(/sees: .*/g)?.slice(0, 2)).toEqual([seen, seen]);
+      const seen = 'sees: *** appended / /run: secrets /scratch: / 750 4 127.0.0.7';
+      expect(
+        log
+          .replaceAll(/\*+/g, '***')
+          .match(/sees: .*/g)
+          ?.slice(0, 2),
+      ).toEqual([seen, seen]);
       expect(await readFile(join(place.path, 'conf/greeting'), 'utf8')).toBe('from the host\n');
       const copies = await execa('find', ['faultline-runs', '-name', 'server.mjs'], { cwd: place.path });
       expect(copies.stdout).toBe('');

@@ -118,8 +118,11 @@ export interface HelperProtocol {
     };
     reply: null;
   };
-  /** From now on, the helper filters the node's DNS answers. */
-  'filter-names': { ask: object; reply: null };
+  /** From now on, the helper filters the node's DNS answers. `hidden` has the addresses to which some names never lead. */
+  'filter-names': {
+    ask: { readonly hidden: readonly Readonly<Record<'names' | 'addresses', readonly string[]>>[] };
+    reply: null;
+  };
   /** All the addresses that the filter leaves out. */
   'hide-addresses': { ask: { readonly addresses: readonly string[] }; reply: null };
   /** The states of the joined container's processes: a letter for each, as in the process table. */

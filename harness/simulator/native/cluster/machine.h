@@ -17,6 +17,7 @@ typedef struct Machine {
   int number;
   char name[48], hostname[65];
   char *aliases; // each preceded by a space; NULL: none
+  char *hiddenNames[MAX_MACHINES]; // likewise, by machine: the names that do not lead there from this one
   char *extraHosts; // lines that only its own /etc/hosts has; NULL: none
   uint32_t address; // in network byte order
   bool isNameTaken; // its name resolves to another machine

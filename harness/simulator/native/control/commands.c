@@ -20,11 +20,14 @@ static int addTriggerCommand(const char *text) {
   return addTrigger(machine, event, count, executeCommand, text + start) ? DONE : INVALID;
 }
 
-/** Nodes cannot observe a command that only asks for something. */
-static bool isQuery(const char *text) {
+/**
+ * Nodes cannot observe a command that only asks for something. They observe a name only by looking it up, and a Compose
+ * project's names change with its directory.
+ */
+static bool isUnobservable(const char *text) {
   static const char *const queries[] = {"traffic", "processes ", "losses ", "counters ", "random", "caught-reply", "timeouts",
                                         "spared ", "log ", "holds", "listeners ", "start-run", "finish-run", "call-count", "tap",
-                                        "steps-"};
+                                        "steps-", "hostname ", "hide-names "};
   for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
     if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
   return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;
@@ -33,7 +36,7 @@ static bool isQuery(const char *text) {
 int executeCommand(const char *text, char *answer, int size) {
   char copy[65536];
   Command command = {.answer = answer, .size = size};
-  if (!isQuery(text)) trace("command %s", text);
+  if (!isUnobservable(text)) trace("command %s", text);
   if (strncmp(text, "at ", 3) == 0) return addTriggerCommand(text + 3);
   snprintf(copy, sizeof copy, "%s", text);
   const char *name = strtok(copy, " ");

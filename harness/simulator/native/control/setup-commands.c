@@ -42,16 +42,30 @@ static int mountImage(Command *command) {
   return DONE;
 }
 
+/** The words from the third on, each preceded by a space. */
+static char *copyNames(Command *command) {
+  Text names = {command->answer, command->size, 0};
+  for (int i = 2; i < command->count; i++) appendText(&names, " %s", command->words[i]);
+  return strndup(names.to, (size_t)names.length);
+}
+
 /** `hostname NODE HOSTNAME ALIAS…`. All of them resolve to the node. */
 static int setHostname(Command *command) {
   Machine *machine;
   if (command->count < 2 || !readMachine(command->words[0], &machine)) return INVALID;
   snprintf(machine->hostname, sizeof machine->hostname, "%s", command->words[1]);
-  Text aliases = {command->answer, command->size, 0};
-  for (int i = 2; i < command->count; i++) appendText(&aliases, " %s", command->words[i]);
   // A Compose service may be named `controller`.
   for (int i = 1; i < command->count; i++) machines[0].isNameTaken |= strcmp(command->words[i], machines[0].name) == 0;
-  machine->aliases = strndup(aliases.to, (size_t)aliases.length);
+  machine->aliases = copyNames(command);
+  return DONE;
+}
+
+/** `hide-names NODE OTHER NAME…`. For the node, the DNS server does not resolve these names to the other one. */
+static int hideNames(Command *command) {
+  Machine *machine, *other;
+  if (command->count < 2 || !readMachine(command->words[0], &machine) || !readMachine(command->words[1], &other))
+    return INVALID;
+  machine->hiddenNames[other->number] = copyNames(command);
   return DONE;
 }
 
@@ -114,6 +128,7 @@ const CommandType setupCommands[] = {
     {"spawn", spawn},
     {"image", mountImage},
     {"hostname", setHostname},
+    {"hide-names", hideNames},
     {"extra-host", addExtraHost},
     {"use-dns", useDns},
     {"names", setListed},

@@ -18,7 +18,7 @@
 #include "tracing/unsupported.h"
 
 /** Increase this whenever a change makes a seed produce another run. A replay then says why it differs. */
-enum { MODEL_VERSION = 9 };
+enum { MODEL_VERSION = 10 };
 
 /** Returns the rest of a line in /proc/cpuinfo. It matters because binaries choose code paths by CPU features. */
 static const char *processorLine(char *information, const char *name) {

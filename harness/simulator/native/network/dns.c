@@ -31,15 +31,18 @@ static size_t readQuestion(const unsigned char *query, size_t size, char name[MA
   return at + TYPE_AND_CLASS_SIZE;
 }
 
-static bool hasName(const Machine *machine, const char *name) {
-  if (machine->isNameTaken) return false;
-  if (strcasecmp(machine->name, name) == 0 || strcasecmp(machine->hostname, name) == 0) return true;
-  for (const char *alias = machine->aliases; alias != NULL && *alias == ' ';) {
+static bool isAmong(const char *names, const char *name) {
+  for (const char *alias = names; alias != NULL && *alias == ' ';) {
     const size_t length = strcspn(++alias, " ");
     if (length == strlen(name) && strncasecmp(alias, name, length) == 0) return true;
     alias += length;
   }
   return false;
+}
+
+static bool hasName(const Machine *machine, const char *name) {
+  if (machine->isNameTaken) return false;
+  return strcasecmp(machine->name, name) == 0 || strcasecmp(machine->hostname, name) == 0 || isAmong(machine->aliases, name);
 }
 
 static size_t writeRecord(int type, const void *data, size_t size, unsigned char *to) {
@@ -90,7 +93,9 @@ size_t answerDnsQuery(Machine *from, const unsigned char *query, size_t size, un
   if (end == 0 || (query[2] & (IS_REPLY | OPCODE)) != 0) return 0;
   memcpy(reply, query, end);
   for (const Machine *machine = machines; machine < machines + machineCount; machine++)
-    if (!machine->isUnlisted && (type == TYPE_PTR ? hasReverseName : hasName)(machine, name)) found[count++] = machine;
+    if (!machine->isUnlisted && !isAmong(from->hiddenNames[machine->number], name) &&
+        (type == TYPE_PTR ? hasReverseName : hasName)(machine, name))
+      found[count++] = machine;
   const unsigned char error = count == 0 ? NO_SUCH_NAME : 0, answers = type == TYPE_A || type == TYPE_PTR ? count : 0;
   if (from->usesDns) shuffle(found, answers, &from->entropy);
   for (int i = 0; i < answers; i++)
