@@ -16,7 +16,7 @@ beforeAll(async () => {
   place = await workplace();
   example = await readFile(new URL('testdata/http-store.mjs', import.meta.url), 'utf8');
   expect(example).toContain('export default');
-  await writeFile(join(place.path, 'my-store.mjs'), example);
+  await writeFile(join(place.path, 'my-store.mjs'), `${example}// The server reads STALE.\n`);
   const program = new URL('../../../cluster/adapter/testdata/my-store.cjs', import.meta.url);
   await copyFile(fileURLToPath(program), join(place.path, 'my-store'));
   await chmod(join(place.path, 'my-store'), 0o755);
