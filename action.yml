@@ -46,10 +46,11 @@ runs:
       shell: bash
       env:
         RESULTS: ${{ steps.results.outputs.path }}
-    # upload-artifact fails if a file name has one of these characters.
+    # A run that was killed may not have masked the files that its nodes wrote. upload-artifact fails if a file name has one of these characters.
     - if: always() && steps.results.outputs.path != ''
       run: |
         [ -d "$RESULTS" ] || exit 0
+        find "$RESULTS" -name nodes -prune -execdir sh -c '[ ! -e run.json ] || [ -e results.json ] || rm -rf nodes' \;
         find "$RESULTS" -depth -name '*[:"<>|*?]*' -execdir sh -c 'mv -- "$0" "$(printf %s "$0" | tr ":\"<>|*?" _______)"' {} \;
       shell: bash
       env:

@@ -29,10 +29,11 @@ jobs:
       - name: Run the gate
         timeout-minutes: 30
         run: exec node .ci/gate.mjs
-      - name: Rename the files that cannot be uploaded
+      - name: Remove unmasked logs, and rename the files that cannot be uploaded
         if: always()
         run: |
           [ -d faultline-runs/gate ] || exit 0
+          find faultline-runs/gate -name nodes -prune -execdir sh -c '[ ! -e run.json ] || [ -e results.json ] || rm -rf nodes' \;
           find faultline-runs/gate -depth -name '*[:"<>|*?]*' -execdir sh -c 'mv -- "$0" "$(printf %s "$0" | tr ":\"<>|*?" _______)"' {} \;
       - name: Upload the report
         if: always()

@@ -44,7 +44,6 @@ function tableOf(service: ServiceConfig, config: ComposeConfig): NameTable {
   const networks = networksOf(config.services?.[host] ?? service, config);
   // The first network that knows a name answers for it.
   const table = new Map(networks.flatMap((network) => [...namesOn(network, config)]).toReversed());
-  // A link leads to one replica.
   for (const link of service.links ?? []) {
     const [linked = '', alias = linked] = link.toLowerCase().split(':');
     // A link leads to one replica.

@@ -11,10 +11,11 @@ jobs:
       - run: npm ci
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: exec node_modules/.bin/faultline gate --shard ${{ matrix.shard }}/4
-      - name: Rename the files that cannot be uploaded
+      - name: Remove unmasked logs, and rename the files that cannot be uploaded
         if: always()
         run: |
           [ -d faultline-runs/gate ] || exit 0
+          find faultline-runs/gate -name nodes -prune -execdir sh -c '[ ! -e run.json ] || [ -e results.json ] || rm -rf nodes' \;
           find faultline-runs/gate -depth -name '*[:"<>|*?]*' -execdir sh -c 'mv -- "$0" "$(printf %s "$0" | tr ":\"<>|*?" _______)"' {} \;
       - if: always()
         uses: actions/upload-artifact@v7

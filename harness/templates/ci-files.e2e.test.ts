@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp, readdir, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readPages, root } from '../repository/documents.fixture.ts';
@@ -68,6 +68,23 @@ it('the workflow and the action allow namespaces, and rename the files that cann
   await writeFile(join(directory, 'runs/a:1/-$x "10:30"*?.log'), '');
   await rename();
   expect(await readdir(join(directory, 'runs/a_1'))).toEqual(['-$x _10_30___.log']);
+});
+
+it('the workflow removes the logs of a run that was killed, and no others', async () => {
+  const files = [
+    'killed/run.json',
+    'killed/nodes/n1/log.txt',
+    'ended/run.json',
+    'ended/results.json',
+    'ended/nodes/n1/log.txt',
+  ];
+  for (const file of files) {
+    await mkdir(dirname(join(directory, 'gate', file)), { recursive: true });
+    await writeFile(join(directory, 'gate', file), '');
+  }
+  await execa('bash', ['-e', '-c', prepareUpload('gate').join('\n')], { cwd: directory });
+  expect(await readdir(join(directory, 'gate/killed'))).toEqual(['run.json']);
+  expect(await readdir(join(directory, 'gate/ended/nodes/n1'))).toEqual(['log.txt']);
   const example = await readFile(join(root, 'docs/examples/sharded-gate.yaml'), 'utf8');
   for (const step of prepareUpload('faultline-runs/gate')) expect(example).toContain(step);
 });

@@ -90,11 +90,16 @@ const gitlabDocker = {
 /** `-e` ignores a kernel without this parameter. */
 export const allowNamespaces = 'sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0';
 
-/** Renames the files whose names upload-artifact rejects. */
+/**
+ * Removes the node logs of killed runs, because a file that a node writes itself is masked only afterwards. Then renames the files whose names
+ * upload-artifact rejects.
+ */
 export function prepareUpload(directory: string): readonly string[] {
+  const remove = `'[ ! -e run.json ] || [ -e results.json ] || rm -rf nodes'`;
   const rename = `'mv -- "$0" "$(printf %s "$0" | tr ":\\"<>|*?" _______)"'`;
   return [
     `[ -d ${directory} ] || exit 0`,
+    `find ${directory} -name nodes -prune -execdir sh -c ${remove} \\;`,
     `find ${directory} -depth -name '*[:"<>|*?]*' -execdir sh -c ${rename} {} \\;`,
   ];
 }
@@ -191,7 +196,7 @@ ${setup.join('')}${install}      - name: Build the store
         with:
           path: ${quoted(corpus)}
           key: ${corpusKey}
-      - name: Rename the files that cannot be uploaded
+      - name: Remove unmasked logs, and rename the files that cannot be uploaded
         if: always()
         run: |
 ${indented(prepareUpload('faultline-runs/gate'), 10)}      - if: always()
