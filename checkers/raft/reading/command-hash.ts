@@ -45,13 +45,22 @@ function addMember(sums: Sums, path: string, member: Json | undefined, depth: nu
   if (!member || depth === 0) return;
   const value = typeof member === 'string' ? (embeddedJson(member) ?? member) : member;
   // A store looks a key up by its bytes, so it cannot encode them again.
-  const part = mayBeEncoded(value) && !/key$/i.test(path) ? 'opaque' : 'decoded';
+  const isKey = /key$/i.test(path);
+  const part = mayBeEncoded(value) && !isKey ? 'opaque' : 'decoded';
   if (typeof value === 'object' && part === 'decoded') {
     for (const [name, inner] of Object.entries(value)) addMember(sums, `${path}.${name}`, inner, depth - 1);
     return;
   }
-  const text = typeof value === 'object' ? JSON.stringify(value) : value;
-  sums[part] = (sums[part] + hashOfText(`${path}=${text}`)) >>> 0;
+  const text = typeof value === 'object' ? JSON.stringify(value) : String(value);
+  for (const piece of part === 'decoded' && !isKey ? unorderedPieces(text) : [text])
+    sums[part] = (sums[part] + hashOfText(`${path}=${piece}`)) >>> 0;
+}
+
+/** Text such as `a=1,b=2` may list a map in any order. */
+function unorderedPieces(text: string): readonly string[] {
+  const plain = text.length % 4 === 0 && base64.test(text) ? atob(text) : text;
+  const words = plain.split(/[ ,;|]/);
+  return words.filter((word) => /[=:]/.test(word)).length > 1 ? words : [text];
 }
 
 const base64 = /^[A-Za-z\d+/]+={0,2}$/;

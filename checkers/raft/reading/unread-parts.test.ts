@@ -48,6 +48,8 @@ describe('two copies of an entry', () => {
     ['{"a":1,"b":2}', '{ "b": 2.0, "a": 1, "c": null }'],
     [base64('{"a":"é","1":2}'), base64('{"1":2,"a":"\\u00e9"}')],
     ['[{"a":1,"b":2}]', '[{"b":2,"a":1}]'],
+    ['put a=1,b=2', 'put b=2,a=1'],
+    [base64('a:1 b:2'), base64('b:2 a:1')],
   ])('agree as %s and %s', (a, b) => {
     expect(findingsOf({ data: a }, { data: b })).toMatchObject({ breaches: [], doubts: [] });
   });
@@ -63,18 +65,27 @@ describe('two copies of an entry', () => {
       [16, 2, 8, 1],
     ],
     [{ body: 'CAE=' }, { body: 'CAEQAA==' }],
-  ])('are in doubt as %j and %j', (a, b) => {
-    expect(findingsOf({ data: a }, { data: a }).suspicions).toBeUndefined();
-    expect(findingsOf({ data: a }, { data: b })).toMatchObject({
-      breaches: [],
-      suspicions: [{ rule: 'diverged' }],
-    });
+    // Two Go processes encoded one struct with a map. Their type IDs differ, and so does the order of the keys.
+    [
+      'Hf+BAwEBA1B1dAH/ggABAQEGVmFsdWVzAf+EAAAAHv+DBAEBDm1hcFtzdHJpbmddaW50Af+EAAEMAQQAAA7/ggEDAWECAWIEAWMGAA==',
+      'Hf+DAwEBA1B1dAH/hAABAQEGVmFsdWVzAf+GAAAAHv+FBAEBDm1hcFtzdHJpbmddaW50Af+GAAEMAQQAAA7/hAEDAWECAWIEAWMGAA==',
+    ],
+  ])('are no evidence as %j and %j', (a, b) => {
+    const [same, different] = [findingsOf({ data: a }, { data: a }), findingsOf({ data: a }, { data: b })];
+    expect(different).toMatchObject({ breaches: [], doubts: [] });
+    expect(different.suspicions).toBeUndefined();
+    expect(different.cases.diverged).toBe(same.cases.diverged - 1);
+    expect(findingsOf({ op: 'put', data: a }, { op: 'delete', data: b }).breaches).toMatchObject([
+      { rule: 'diverged' },
+    ]);
   });
 
   it.each([
     [{ data: base64('{"a":1}') }, { data: base64('{"a":2}') }],
     [{ command: 'SET a 1' }, { command: 'SET a 2' }],
     [{ command: base64('SET key 5') }, { command: base64('SET key 6') }],
+    [{ command: 'SET 1 2' }, { command: 'SET 2 1' }],
+    [{ command: 'put a=1,b=2' }, { command: 'put a=2,b=1' }],
     [{ value: '1234' }, { value: '1235' }],
     [{ value: 'blue' }, { value: 'pink' }],
     [{ value: '3f2b8c1e-7a4d-4e9b-b1c2-5d6e7f8a9b0c' }, { value: '3f2b8c1e-7a4d-4e9b-b1c2-5d6e7f8a9b0d' }],

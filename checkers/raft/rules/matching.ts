@@ -86,12 +86,8 @@ export class MatchingRules {
       return undefined;
     }
     const difference = differenceOf(first, seen);
-    if (difference === undefined && first.bytesHash !== seen.bytesHash)
-      this.#knowledge.suspect(
-        'diverged',
-        `two copies of ${entryText({ index, term })} differ in bytes, which is correct only if they encode the same command; give each entry a \`hash\` of its decoded command in \`raftMessage\``,
-      );
-    else this.#knowledge.count('diverged');
+    // Bytes that we cannot decode may encode one command in several ways, so copies that differ only in those decide nothing.
+    if (difference !== undefined || first.bytesHash === seen.bytesHash) this.#knowledge.count('diverged');
     if (difference === undefined) return undefined;
     const who = first.node === seen.node ? seen.node : `${first.node} and ${seen.node}`;
     return finding('diverged', `${who} sent ${entryText({ index, term })} ${difference}`, [first.at], index);

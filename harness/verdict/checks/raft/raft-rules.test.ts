@@ -185,14 +185,20 @@ it.each([
   expect(judge(c.findings()).result.validity).toBe(validity);
 });
 
-it('is unknown for two copies of an entry whose bytes differ, whatever other runs show', () => {
+it('is valid for two copies of an entry whose bytes differ', () => {
   const c = cluster();
   for (const data of ['CAE=', 'CAI='])
     c.send('n1', 'n2', { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [{ term: 1, data }] });
-  const { result, checklist } = judge(c.findings());
-  expect(result).toMatchObject({ validity: 'unknown', summary: expect.stringContaining('`hash`') });
+  expect(judge(c.findings()).result.validity).toBe('valid');
+});
+
+it('is unknown for a suspicion, whatever other runs show', () => {
+  const suspicions = [{ rule: 'entries-forgotten', sentence: 'n2 may have lost entry 3' }] as const;
+  const findings = { ...cluster().findings(), suspicions };
+  const { result, checklist } = judge(findings);
+  expect(result).toMatchObject({ validity: 'unknown', summary: expect.stringContaining('entry 3') });
   expect(conclusionOf(addUp([...judge(cluster().findings()).checklist, ...checklist]))).toBe('unknown');
-  expect(judge(c.findings(), ['diverged']).result.validity).toBe('valid');
+  expect(judge(findings, ['entries-forgotten']).result.validity).toBe('valid');
 });
 
 it('is unknown for a breach without a declaration, whatever other runs show', () => {
