@@ -46,7 +46,7 @@ const table = {
   'strict-cas-register': register,
   'versioned-register': versionedRegister,
   'revision-register': versionedRegister,
-  'kv-append': { writes: ['put', 'append'], reads: ['get'] },
+  'kv-append': { writes: ['put', 'append', 'cas'], reads: ['get', 'cas'] },
   map: {
     writes: ['write', 'cas'],
     reads: ['read', 'cas'],

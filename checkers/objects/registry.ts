@@ -65,7 +65,7 @@ export const models: readonly ModelEntry[] = [
     description: 'a versioned-register whose versions may have gaps (etcd) or start at 0 (ZooKeeper)',
     make: revisionRegister,
   },
-  { name: 'kv-append', description: 'one string per key: get, put, append', make: kvAppend },
+  { name: 'kv-append', description: 'one string per key: get, put, append, cas [from, to]', make: kvAppend },
   { name: 'map', description: 'many keys at once: read [k], write {k: v}, cas {k: [from, to]}', make: map },
   {
     name: 'mutex',

@@ -87,7 +87,11 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   'strict-cas-register': register,
   'versioned-register': versionedRegister,
   'revision-register': versionedRegister,
-  'kv-append': [answeringErrors({ f: 'get', nothing: '' }), updateResults({ put: {}, append: {} })],
+  'kv-append': [
+    answeringErrors({ f: 'get', nothing: '' }),
+    refusalStatuses,
+    updateResults({ put: {}, append: {}, cas: conditional }),
+  ],
   // A mutex has no use for tokens, but 0 may mean that the lock was taken.
   mutex: lock((result) => isInteger(result) && result > 0),
   'fenced-lock': lock(isInteger),

@@ -34,7 +34,9 @@ it('only starts from a string', () => {
 });
 
 it('explains why it cannot check a call', () => {
-  expect(model.refuses?.({ f: 'cas', value: [1, 2] })).toBe('a kv-append supports only get, put and append');
+  expect(model.refuses?.({ f: 'cas', value: [1, 2] })).toBe('a cas needs two strings [from, to]');
+  expect(model.refuses?.({ f: 'cas', value: [null, 'a'] })).toBeUndefined();
+  expect(model.refuses?.({ f: 'pop' })).toBe('a kv-append supports only get, put, append and cas');
   expect(model.refuses?.({ f: 'append', value: 3 })).toBe('an append needs a string');
   expect(model.refuses?.({ f: 'put' })).toBe('a put needs a string');
   expect(model.refuses?.({ f: 'get' })).toBeUndefined();

@@ -1,7 +1,8 @@
 // The strings that the puts and appends of a key wrote. Every result of a get is made of these pieces.
 
-import type { Operation } from '../../history/operation.ts';
+import type { Call, Operation } from '../../history/operation.ts';
 import { pushTo } from '../../push-to.ts';
+import { casPair } from '../register/cas-pair.ts';
 
 /** A few pieces are compared one by one. */
 const MAX_COMPARED = 4;
@@ -25,7 +26,7 @@ export class Pieces {
   constructor(operations: readonly Operation[]) {
     const rowsByText = new Map<string, number[]>();
     operations.forEach(({ call }, row) => {
-      if (call.f !== 'get') pushTo(rowsByText, call.value as string, row);
+      if (call.f !== 'get') pushTo(rowsByText, casTexts(call)?.[1] ?? (call.value as string), row);
     });
     this.#root = { pieces: Array.from(rowsByText, ([text, rows]) => ({ text, rows })) };
   }
@@ -55,15 +56,22 @@ function split(ending: Ending, length: number): void {
   ending.longer = longer;
 }
 
-/** The result of a completed get; undefined for other operations. An absent key has the empty string. */
+/** The result of a completed get, or what a refused cas found; undefined for other operations. An absent key has the empty string. */
 export function textRead({ call, result }: Operation): string | undefined {
   const value = result?.value ?? '';
-  return call.f === 'get' && result !== undefined && typeof value === 'string' ? value : undefined;
+  const isRead = call.f === 'get' || (result?.mismatch === true && result.untold !== true);
+  return isRead && result !== undefined && typeof value === 'string' ? value : undefined;
+}
+
+/** The expected and the new string of a cas; undefined for other calls. An absent key has the empty string. */
+export function casTexts(call: Call): readonly [from: string, to: string] | undefined {
+  const [from, to] = casPair(call)?.map((text) => text ?? '') ?? [];
+  return typeof from === 'string' && typeof to === 'string' ? [from, to] : undefined;
 }
 
 /** Whether results can be traced back to operations like this one. No result shows where an empty append took effect. */
 export function isTraceable(operation: Operation): boolean {
   const { call, result } = operation;
   if (call.f === 'get') return result === undefined || textRead(operation) !== undefined;
-  return call.f === 'put' || call.value !== '';
+  return call.f === 'put' || (call.f === 'append' && call.value !== '');
 }

@@ -2,10 +2,10 @@
 // would otherwise grow with the factorial of their number.
 
 import { firstIndex } from '../../first-index.ts';
-import type { Operation } from '../../history/operation.ts';
+import type { Operation, Result } from '../../history/operation.ts';
 import type { Poll } from '../../linearizability/direct-algorithm.ts';
-import { illegal, legal, type Model } from '../../model.ts';
-import { Pieces, textRead } from './pieces.ts';
+import { illegal, legal, type Model, type Step } from '../../model.ts';
+import { casTexts, Pieces, textRead } from './pieces.ts';
 
 /** Stands for every string that no result begins with. Such a string stays unreadable until the next put. */
 const UNREADABLE = 0;
@@ -20,7 +20,10 @@ export function readableStrings(operations: readonly Operation[], initial: strin
     name: 'readable-strings',
     keyed: true,
     init: () => merge(initial),
-    step(state, { f, value }, result) {
+    step(state, call, result) {
+      const { f, value } = call;
+      const pair = casTexts(call);
+      if (pair !== undefined) return casStep(state, [pair[0], merge(pair[1])], result);
       if (f === 'get') {
         const isLegal = result === undefined || (state !== UNREADABLE && state === (result.value ?? ''));
         return isLegal ? legal(state) : illegal(() => 'it read another string');
@@ -30,8 +33,26 @@ export function readableStrings(operations: readonly Operation[], initial: strin
     },
     key: (state) => state,
     describe: (state) => JSON.stringify(state),
-    isObserver: ({ f }) => f === 'get',
+    isObserver: ({ f }, result) => f === 'get' || result?.mismatch === true,
   };
+}
+
+/** A refusal shows that the string was the one that it reports, or else not `from`. */
+export function casStep<State>(
+  state: State,
+  [from, to]: readonly [State, State],
+  result: Result | undefined,
+): Step<State> {
+  const isRefused = result?.mismatch === true;
+  const why = (): string =>
+    `its cas from ${JSON.stringify(from)} ${isRefused ? 'failed' : 'succeeded'} where the value was ${JSON.stringify(state)}`;
+  if (!isRefused)
+    return state === from || result === undefined ? legal(state === from ? to : state) : illegal(why);
+  const fits =
+    result.untold === true
+      ? state !== from
+      : state === (result.value ?? '') && (state !== from || from === '');
+  return fits ? legal(state) : illegal(why);
 }
 
 /** Removes the values that cannot be part of any result. Their calls are then equal, and the search tries only one order of them. */
@@ -50,7 +71,7 @@ export function withoutUnreadValues(operations: readonly Operation[], poll: Poll
   }
   const isRead = new Set([...readRows].flat());
   return operations.map((operation, row) =>
-    operation.call.f === 'get' || operation.call.value === '' || isRead.has(row)
+    operation.call.f === 'get' || operation.call.f === 'cas' || operation.call.value === '' || isRead.has(row)
       ? operation
       : { ...operation, call: { f: operation.call.f }, ...(operation.result && { result: {} }) },
   );
@@ -67,6 +88,8 @@ function longestResults(operations: readonly Operation[]): { text: string; ends:
   return longest;
 }
 
+/** The strings that some call read, or compared with the stored one. */
 function sortedResults(operations: readonly Operation[]): string[] {
-  return [...new Set(operations.flatMap((operation) => textRead(operation) ?? []))].sort();
+  const texts = operations.flatMap((operation) => [textRead(operation), casTexts(operation.call)?.[0]]);
+  return [...new Set(texts.filter((text) => text !== undefined))].sort();
 }
