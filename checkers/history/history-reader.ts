@@ -26,7 +26,7 @@ export interface LoadedHistory {
   readonly areClientsUnknown?: boolean;
   /** @internal The file calls no operation ok, so those that have an end and no error count as that. */
   readonly areSuccessesAssumed?: true;
-  /** @internal Some columns have no role, and only `keepsFields` would keep them as they are. */
+  /** @internal Some columns have no role or were converted, and only `keepsFields` would keep them as they are. */
   readonly hasOtherColumns?: true;
   /** @internal The file numbers its functions, and this says which names they got, as in `Op 0 is get, 1 is put`. */
   readonly guessedFunctions?: string;

@@ -39,6 +39,12 @@ const table = {
     answers: ['fields-are-details', 'fields-mark-timeouts'],
     assumption: '%s marks the calls that timed out or were refused',
   },
+  secondOutcome: {
+    text: 'which of the two is its outcome?',
+    answers: ['first-outcome', 'second-outcome'],
+    assumption: 'a further field overrides the recorded outcome',
+    isTried: 'always',
+  },
   falseIsAnswer: {
     text: 'did it fail, or is that its answer?',
     answers: ['false-is-failure', 'false-is-answer'],

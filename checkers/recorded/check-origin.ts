@@ -8,7 +8,7 @@ import type { CheckOptions } from '../linearizability/check.ts';
 import type { Model } from '../model.ts';
 import { type ModelEntry, modelNamed } from '../objects/registry.ts';
 import { operationRef } from '../operation-reference.ts';
-import type { Reading } from '../readings/reading.ts';
+import { decideReadings } from '../readings/decide-readings.ts';
 import type { BuiltInChecker } from '../registry.ts';
 import { type CheckedCalls, decideRecorded } from './decide-recorded.ts';
 import type { HistoryOrigin } from './history-origin.ts';
@@ -37,10 +37,10 @@ export function checkWithModel(
     nilReads: search.nilReads,
   };
   const spec = { checker: 'linearizable', model: entry?.name ?? '' } as const;
-  return checkOrigin(origin, spec, settings, budget, (calls, reading) => {
+  return checkOrigin(origin, spec, settings, budget, (calls, isDefault) => {
     const { initial } = calls;
     const started = entry === undefined || initial === settings.initial ? model : restarted(entry, initial);
-    const orders = reading.assumed.length === 0 ? search.orders : undefined;
+    const orders = isDefault ? search.orders : undefined;
     return withModelChecker(calls, started, { ...search, orders }, budget);
   });
 }
@@ -66,18 +66,23 @@ async function checkOrigin(
   spec: BuiltInChecker,
   settings: Omit<RecordedOptions, keyof HistoryOrigin>,
   budget: Budget,
-  prepare: (calls: KnownCalls, reading: Reading) => Promise<CallsToCheck>,
+  prepare: (calls: KnownCalls, isDefaultReading: boolean) => Promise<CallsToCheck>,
 ): Promise<CheckResult> {
   const options = { ...origin, ...settings };
   try {
-    const settled = withSettledCalls(withFields(await load(options.hasCustomModel), options), options);
-    const decided = await decideRecorded(settled, options, async (reading, assumed) => {
-      const { checker, ...calls } = await prepare(knownCalls(settled, spec, reading, assumed), reading);
-      const history = calls.loaded.history.withTimes();
-      const result = withMissingData(checker.name, await checker.check(history, budget), history);
-      return { ...calls, result };
-    });
-    return concluded(decided);
+    const recorded = await load(options.hasCustomModel);
+    const { result } = await decideReadings(async (ofFields) => {
+      const settled = withSettledCalls(withFields(recorded, options, ofFields), options);
+      const decided = await decideRecorded(settled, options, async (reading, assumed) => {
+        const isDefault = ofFields.assumed.length === 0 && reading.assumed.length === 0;
+        const { checker, ...calls } = await prepare(knownCalls(settled, spec, reading, assumed), isDefault);
+        const history = calls.loaded.history.withTimes();
+        const result = withMissingData(checker.name, await checker.check(history, budget), history);
+        return { ...calls, result };
+      });
+      return { result: concluded(decided) };
+    }, options.assume);
+    return result;
   } catch (error) {
     if (!(error instanceof HistoryFileError)) throw error;
     return { validity: 'unknown', summary: `cannot be checked: ${error.message}` };

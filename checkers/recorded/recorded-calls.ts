@@ -31,8 +31,9 @@ export interface RecordedOptions extends Pick<RecordingSettings, 'initial' | 'ni
 export function withFields(
   recorded: LoadedHistory,
   { file, hasCustomModel }: Pick<RecordedOptions, 'file' | 'hasCustomModel'>,
+  reading: Reading,
 ): LoadedHistory {
-  return hasCustomModel ? withCustomFields(recorded) : withKnownFields(recorded, file);
+  return hasCustomModel ? withCustomFields(recorded) : withKnownFields(recorded, file, reading);
 }
 
 /** What all readings of the calls share. `recorded` has its fields applied. Throws a HistoryFileError. */

@@ -1,4 +1,4 @@
-// Checks a file under each plausible reading of its text, such as of its order or its cells. The calls may then raise more questions.
+// Checks a file under each plausible reading of its text and its fields, such as of its order or its cells. The calls may then raise more questions.
 
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
@@ -13,13 +13,11 @@ type Note = Parameters<CheckListener['note']>;
 
 export async function checkEachText(
   path: string,
-  recorded: LoadedHistory,
+  reread: (reading: Reading) => LoadedHistory,
   options: CheckFileOptions,
   listener: CheckListener,
   check: (loaded: LoadedHistory, listener: CheckListener) => Promise<TestRun>,
 ): Promise<TestRun> {
-  const { reread } = recorded;
-  if (reread === undefined) return check(recorded, listener);
   const byDefault = new Reading([], options.assume);
   const loaded = reread(byDefault);
   if (byDefault.open.size === 0) return check(loaded, listener);
@@ -39,7 +37,7 @@ export async function checkEachText(
   for (const note of notes) listener.note(...note);
   // The text's question comes before any that its calls raise.
   if (result === run.result || result.validity !== 'unknown') return run;
-  const undecided = { history: run.history, format: recorded.format, notes: [] };
+  const undecided = { history: run.history, format: loaded.format, notes: [] };
   // The first item is the checker's.
   const question = { name: run.verdict.checklist?.[0]?.name ?? '', check: async () => result };
   return checkLoadedHistory(path, undecided, question, run.plan.model ?? '', options, listener);

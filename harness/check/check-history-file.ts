@@ -9,6 +9,7 @@ import {
 } from '../../checkers/formats/read-history-file.ts';
 import { readTransactionLines } from '../../checkers/formats/read-transaction-lines.ts';
 import { nameTransactions } from '../../checkers/formats/records/name-transactions.ts';
+import type { Reading } from '../../checkers/readings/reading.ts';
 import { hasBroadcasts } from '../../checkers/recorded/decide-recorded.ts';
 import { withFields } from '../../checkers/recorded/recorded-calls.ts';
 import type { ConsistencyChecker, ObjectChecker, ObjectCheckerName } from '../../checkers/registry.ts';
@@ -47,9 +48,14 @@ export async function checkHistoryFile(
   if (streamed !== undefined) return streamed;
   const check = isInferred ? inferModelAndCheck : checkRecorded;
   const fieldOptions = { file: inputName(path), hasCustomModel: isModelFile(model ?? '') };
-  return checkEachText(path, await readText(path, requested), requested, listener, (loaded, noting) =>
+  const text = await readText(path, requested);
+  const read = (reading: Reading): LoadedHistory => {
+    const loaded = text.reread?.(reading) ?? text;
     // A custom checker sees all fields.
-    check(path, checker === undefined ? withFields(loaded, fieldOptions) : loaded, requested, noting),
+    return checker === undefined ? withFields(loaded, fieldOptions, reading) : loaded;
+  };
+  return checkEachText(path, read, requested, listener, (loaded, noting) =>
+    check(path, loaded, requested, noting),
   );
 }
 

@@ -75,6 +75,11 @@ export async function checkLoadedTransactions(
 ): Promise<TestRun> {
   const runCheck = recorded.areClientsUnknown === true ? checkWithoutClients : checkTransactions;
   const assumed = withAssumedOutcomes(recorded, requested.assume);
+  const lossSettings = (options: CheckFileOptions): Parameters<typeof withLostWrites>[2] => ({
+    allow: options.allow,
+    initial: initialOf(options, listener),
+    isFile: true,
+  });
   let budget: Budget | undefined;
   const decided = await decideReadings(
     async (reading) => {
@@ -86,16 +91,7 @@ export async function checkLoadedTransactions(
       const analysis = runCheck(table, isolationLevel(options), budget);
       const history = loaded.history.withTimes();
       const isolation = verdictOf(history, table, analysis, options);
-      const result = withLostWrites(
-        isolation,
-        history,
-        {
-          allow: options.allow,
-          initial: initialOf(options, listener),
-          isFile: true,
-        },
-        budget,
-      );
+      const result = withLostWrites(isolation, history, lossSettings(options), budget);
       const isInDoubt = result.validity === 'invalid' && phases(loaded.history).length === 0;
       const start = isInDoubt ? possibleStart(table, options) : undefined;
       if (start !== undefined) askAboutValue(reading, start);
@@ -118,16 +114,7 @@ export async function checkLoadedTransactions(
         runCheck(changed, isolationLevel(options), limit, { isEnough: true }),
         options,
       );
-      return withLostWrites(
-        isolation,
-        history,
-        {
-          allow: options.allow,
-          initial: initialOf(options, listener),
-          isFile: true,
-        },
-        limit,
-      );
+      return withLostWrites(isolation, history, lossSettings(options), limit);
     },
   );
   const noted = hasLosses ? { result } : withUnseenWrites(result, table, options);

@@ -255,7 +255,7 @@ describe('a field that may mark timeouts', () => {
       /^INVALID/,
     );
     expect(await checkText(marked('c', (timedOut) => ({ type: 'ok', pending: timedOut })))).toMatch(
-      /^refused: .* is ok, but has pending true/,
+      /^UNKNOWN: one put is recorded as ok, but has pending true/,
     );
   });
 });
@@ -302,7 +302,7 @@ describe('numbered functions', () => {
   });
 
   it('are refused if they may be anything', async () => {
-    const refusal = /^refused: h: Op does not name the functions/;
+    const refusal = /^refused: h:1: Op does not name the functions/;
     expect(await checkText(history([1, 'a', ''], [1, 'b', ''], [0, '', 'ab']))).toMatch(refusal);
     expect(await checkText(history([1, 'a', ''], [0, '', 'a']).replaceAll('"Key":"x",', ''))).toMatch(
       refusal,

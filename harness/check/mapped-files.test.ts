@@ -82,3 +82,38 @@ it.each<[name: string, text: string, code: string, expected: RegExp]>([
 it('lines of text need a function', async () => {
   expect(await checkText('write 7\n', '--format text')).toMatch(/^refused: .*needs --map/);
 });
+
+const steps = [
+  { what: 'write', data: 7, when: 1 },
+  { what: 'read', data: 7, when: 3 },
+];
+
+it.each<[name: string, file: object, code: string, expected: RegExp]>([
+  ['each element of the only array', { name: 'run', steps }, byName, /^VALID.*field name/],
+  ['each element of a nested array', { run: { tags: ['a'], steps } }, byName, /^VALID/],
+  [
+    'the object if it has several arrays',
+    { steps, faults: [{ at: 2 }] },
+    `({ steps }) => steps.map(${byName})`,
+    /^VALID/,
+  ],
+  [
+    'no wrapper, and is told so',
+    { steps },
+    `({ steps }) => steps.map(${byName})`,
+    /it gets each element of steps/,
+  ],
+])('in a wrapper, the function gets %s', async (_, file, code, expected) => {
+  const map = await temporaryFile('map.mjs', `export default ${code};`);
+  for (const indent of [0, 2])
+    expect(await checkText(JSON.stringify(file, undefined, indent), `--map ${map}`)).toMatch(expected);
+});
+
+it('a record among others is no wrapper, even after one that was left out', async () => {
+  const map = await temporaryFile('map.mjs', `export default ({ steps = [] }) => steps.map(${byName});`);
+  const lines = (...records: object[]): string => records.map((each) => JSON.stringify(each)).join('\n');
+  expect(await checkText(lines({ name: 'run' }, { steps }), `--map ${map}`)).toMatch(/^VALID/);
+  expect(await checkText(lines({ steps: [steps[0]] }, { steps: [steps[1]] }), `--map ${map}`)).toMatch(
+    /^VALID/,
+  );
+});

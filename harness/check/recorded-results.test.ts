@@ -121,15 +121,26 @@ describe('an extra field', () => {
     ],
     [
       'says that a write failed',
-      [['write', 1, 1, { success: false }]],
-      /^refused: h:2: the write is ok, but has success/,
+      [write(1), ['write', 2, 2, { success: false }], ['read', _, 1]],
+      /^UNKNOWN: one write is recorded as ok, but has success false/,
     ],
-    ['is an error', [['cas', [1, 2], [1, 2], { error: 'mismatch' }]], /^refused: h:2: .* error "mismatch"/],
-    ['has an error status', [['write', 1, 1, { status: 412 }]], /^refused: h:2: .* status 412/],
+    [
+      'is an error',
+      [write(3), ['cas', [1, 2], [1, 2], { error: 'mismatch' }], ['read', _, 3]],
+      /^UNKNOWN: one cas is recorded as ok, but has error "mismatch"/,
+    ],
+    [
+      'has an error status',
+      [['write', 1, 1, { status: 412 }], write(2), ['write', 3, 3, { status: 412 }], ['read', _, 3]],
+      /^UNKNOWN: .* status 412.* valid with --assume first-outcome, and invalid with --assume second-outcome/,
+    ],
     [
       'says that a transaction aborted',
-      [['txn', [['w', 1, 1]], [['w', 1, 1]], { aborted: true }]],
-      /^refused: h:2: .* aborted/,
+      [
+        ['txn', [['w', 1, 1]], [['w', 1, 1]], { aborted: true }],
+        ['txn', [['r', 1, null]], [['r', 1, 1]]],
+      ],
+      /^UNKNOWN: one txn is recorded as ok, but has aborted true/,
     ],
     [
       'says that a value was not found',

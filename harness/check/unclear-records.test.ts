@@ -117,7 +117,7 @@ it.each<[string, string, RegExp]>([
       nested(2, { Value: 'a', Value2: 'b' }, {}),
       nested(0, {}, { Value: 'b' }),
     ),
-    /^refused: h: Op does not name/,
+    /^refused: h:1: Op does not name/,
   ],
   [
     'the values are words for outcomes',

@@ -5,6 +5,7 @@ import { realpath, stat } from 'node:fs/promises';
 import { readFileForConversion, readForConversion } from '../../checkers/formats/read-history-file.ts';
 import { type WrittenFormat, writtenFormats } from '../../checkers/formats/registry.ts';
 import { withoutVersions } from '../../checkers/formats/rules/remove-versions.ts';
+import { sourceMarkOf } from '../../checkers/formats/rules/source-mark.ts';
 import { assumedText } from '../../checkers/formats/text-readings.ts';
 import { writeHistory } from '../../checkers/formats/write-history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
@@ -42,7 +43,7 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
   });
   const loaded = to === 'jsonl' ? withVersionsResolved(asFound, args) : asFound;
   for (const note of notesOn(inputName(from), loaded, to)) waiting.print(note);
-  const chunks = inChunks(writeHistory(loaded.history, to));
+  const chunks = inChunks(writeHistory(loaded.history, to, sourceMarkOf(loaded)));
   if (out !== standardStream) await writeOutput(out, chunks, force);
   else for (const chunk of chunks) if (!process.stdout.write(chunk)) await once(process.stdout, 'drain');
   return exitCodes.valid;

@@ -49,7 +49,7 @@ const patterns: readonly (readonly [FieldRole, RegExp])[] = [
     'completion',
     /^(?:is_|was_|has_)?(?:completed?|finished|done|answered|responded|acked|known|definite|certain)$/,
   ],
-  ['status', /^(?:outcome|(?:http_)?status(?:_code)?|http_code)$/],
+  ['status', /^(?:output_)?(?:outcome|state|(?:http_)?status(?:_code)?|http_code)$/],
   ['presence', /^(?:(?:is_|was_|key_|out_|output_|got_)?(?:exists|present|found|hit)|has_value)$/],
   [
     'modifier',

@@ -7,12 +7,14 @@ import type { LoadedHistory } from '../../history/history-reader.ts';
 import { isPair } from '../../history/keys.ts';
 import { type Json, sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
+import { Reading } from '../../readings/reading.ts';
 import { withFailedCalls } from '../calls/failed-calls.ts';
 import { mapAdvice } from '../records/map-records.ts';
 import { textOf } from '../rules/versioned-values.ts';
 import { plainName, processNameOf } from '../table/table-columns.ts';
+import { disputedOutcomes } from './disputed-outcomes.ts';
 import { type ExtraField, extraFields, ignoringField } from './extra-fields.ts';
-import { conditionalCalls, readCalls, reportsError, reportsNoEffect, roleOf } from './field-roles.ts';
+import { conditionalCalls, readCalls, reportsNoEffect, roleOf } from './field-roles.ts';
 import { keyField } from './key-field.ts';
 import { presenceField } from './presence-field.ts';
 import { resultField } from './result-field.ts';
@@ -25,17 +27,19 @@ export type FieldReader = (loaded: LoadedHistory, field: ExtraField) => LoadedHi
 const knownElsewhere = new Set(['returned', 'original', 'rebalance-log', 'seek-to-beginning?', 'final?']);
 
 /** `file` is the name for messages. Throws a HistoryFileError. */
-export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHistory {
-  let loaded = recorded;
+export function withKnownFields(
+  recorded: LoadedHistory,
+  file: string,
+  reading = new Reading(),
+): LoadedHistory {
+  let loaded = disputedOutcomes(recorded, reading);
   try {
-    rejectErrorsInOk(recorded.history);
     // The other fields of a call without an answer say nothing, so those calls are found first.
     const others: ExtraField[] = [];
     for (const field of extraFields(recorded.history)) {
       const read = unansweredField(loaded, field);
       loaded = read ?? loaded;
       if (read === undefined) others.push(field);
-      else rejectUnsupported(loaded.history, field);
     }
     for (const field of others) {
       const { name } = field;
@@ -94,39 +98,18 @@ const applyIfClear: FieldReader = (loaded, field) => {
 const successField: FieldReader = (loaded, { name, values }) => {
   if (roleOf(name) !== 'success') return undefined;
   const { history, notes } = loaded;
-  const failed = [...values]
-    .filter(
-      ([index, value]) => history.type(index) === 'ok' && reportsNoEffect(name, value, history.f(index)),
-    )
-    .map(([index]) => index);
-  if (failed.length === 0) return loaded;
-  const contradictory = failed.find((index) => !conditionalCalls.has(history.f(index)));
-  if (contradictory !== undefined)
-    throw contradiction(history, contradictory, name, values.get(contradictory));
+  const declined = [...values].flatMap(([index, value]) =>
+    history.type(index) === 'ok' && reportsNoEffect(name, value, history.f(index)) ? index : [],
+  );
+  const failed = declined.filter((index) => conditionalCalls.has(history.f(index)));
+  if (failed.length === 0) return declined.length === 0 ? loaded : undefined;
   const note = `operations with ${bare(name)} false are treated as failed`;
   return { ...loaded, history: withFailedCalls(history, failed), notes: [...notes, note] };
 };
 
-/**
- * Rejects only errors that contradict an ok: Jepsen tests also record harmless ones, such as `:not-found` for
- * a read.
- */
-function rejectErrorsInOk(history: History): void {
-  for (const index of history.raw.errors) {
-    if (
-      history.type(index) !== 'ok' ||
-      !/^(?:read|get|write|put|cas|acquire|enqueue)$/.test(history.f(index))
-    )
-      continue;
-    const code = history.error(index)?.code ?? '';
-    if (/mismatch|precondition|conflict|abort|time[d_ -]*out/i.test(code))
-      throw contradiction(history, index, 'error', code);
-  }
-}
-
 function rejectUnsupported(history: History, { name, values }: ExtraField): void {
   const role = roleOf(name);
-  if (role === undefined) return;
+  if (role !== 'modifier' && role !== 'amount') return;
   for (const [index, value] of values) {
     const f = history.f(index);
     const isInvocation = history.type(index) === 'invoke';
@@ -134,8 +117,6 @@ function rejectUnsupported(history: History, { name, values }: ExtraField): void
       ? [index, history.partner(index)]
       : [history.partner(index), index];
     if (completion !== -1 && history.type(completion) === 'fail') continue;
-    const isOk = history.type(index) === 'ok';
-    if (isOk && reportsError(name, value, f)) throw contradiction(history, index, name, value);
     const argument = history.value(invocation);
     let fix: string | undefined;
     if (role === 'modifier' && !readCalls.has(f) && isModifier(name, value, f, argument))
@@ -155,11 +136,4 @@ function isModifier(name: string, value: Json, f: string, argument: Json | undef
   const [from] = argument;
   const isExpectedValue = /^(?:expect|expected|prev|previous|old)(?:_val|_value)?$/.test(plainName(name));
   return isExpectedValue && !sameValue(from, value) && textOf(from) !== value;
-}
-
-function contradiction(history: History, index: number, name: string, value: Json | undefined): HistoryError {
-  return new HistoryError(
-    index,
-    `the ${history.f(index)} is ok, but has ${bare(name)} ${textOf(value)}; use the type fail if it certainly had no effect or info if that is unknown, or remove the field`,
-  );
 }

@@ -22,7 +22,9 @@ export class JsonLines implements LineFormat {
   }
 
   readLine(text: string, line: number): boolean {
-    if (this.#history.mayUnwrapHistory && wrapperMembers(text, text.search(/\S/)).length > 0) return false;
+    const { mayUnwrapHistory, mapping } = this.#history;
+    if (mayUnwrapHistory && wrapperMembers(text, text.search(/\S/), mapping !== undefined).length > 0)
+      return false;
     const json = /^[ \t]*\{/.test(text) ? toLosslessJson(text, this.#history) : undefined;
     if (json !== undefined) addJson(json, { line, column: 1 }, this.#history);
     return json !== undefined;

@@ -14,7 +14,7 @@ import { wrapperMembers } from './wrapped-history.ts';
 /** Adds the ops of a text that begins on line `line`. Throws a FormatError, or a HistoryFileError. */
 export function readJsonItems(text: string, line: number, history: ImportedHistory): void {
   const start = nextItem(text, 0, false);
-  const members = history.mayUnwrapHistory ? wrapperMembers(text, start) : [];
+  const members = history.mayUnwrapHistory ? wrapperMembers(text, start, history.mapping !== undefined) : [];
   const [ops, ...others] = members.filter(({ isHistory }) => isHistory);
   if (ops === undefined || nextItem(text, endOfItem(text, start) ?? 0, false) < text.length)
     return readItems(text, start, line, history);
@@ -24,6 +24,7 @@ export function readJsonItems(text: string, line: number, history: ImportedHisto
       placeIn(text, ops.start, line),
     );
   for (const { name, isHistory } of members) if (!isHistory) history.ignored.add('field', name);
+  if (history.mapping !== undefined) history.mapping.arrayName = ops.name;
   readItems(text.slice(0, ops.end), ops.start, line, history);
 }
 

@@ -17,6 +17,8 @@ export class Mapping {
   /** By field: the number of records that had a value in it, until the function read it. */
   readonly #filled = new Map<string, { readonly count: number; readonly parent: string | undefined }>();
   #firstNames: readonly string[] | undefined;
+  /** The member of the file's one object that has the records. */
+  arrayName: string | undefined;
 
   constructor(map: RecordMapper, ignored: IgnoredCounts) {
     this.#map = map;
@@ -43,7 +45,7 @@ export class Mapping {
         },
       });
     }
-    const records = mappedRecords(this.#map, record, place);
+    const records = mappedRecords(this.#map, record, place, this.arrayName);
     if (records.length === 0) this.#ignored.add('record', 'that --map left out');
     return records;
   }
@@ -92,14 +94,20 @@ export class Mapping {
   }
 }
 
-function mappedRecords(map: RecordMapper, record: Record<string, Json>, place: Place): Map<string, Json>[] {
+function mappedRecords(
+  map: RecordMapper,
+  record: Record<string, Json>,
+  place: Place,
+  arrayName?: string,
+): Map<string, Json>[] {
   let result: unknown;
   let text: string | undefined;
   try {
     result = map(record);
     text = JSON.stringify(result);
   } catch (error) {
-    throw new FormatError(`the function of --map threw ${String(error).split('\n')[0]}`, place);
+    const hint = arrayName === undefined ? '' : `; it gets each element of ${bare(arrayName)}`;
+    throw new FormatError(`the function of --map threw ${String(error).split('\n')[0]}${hint}`, place);
   }
   const json = JSON.parse(text ?? 'null') as Json;
   const records: readonly Json[] = Array.isArray(json) ? json : [json];

@@ -4,7 +4,8 @@ import { isJsonObject, type Json } from '../../json.ts';
 import type { Reading } from '../../readings/reading.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { roleOf } from '../fields/field-roles.ts';
-import { isErrorCell, outcomes, queryFunctions, type ValueCell, valuesOf } from '../table/table-calls.ts';
+import { otherOutcome, outcomes } from '../fields/stated-outcome.ts';
+import { isErrorCell, queryFunctions, type ValueCell, valuesOf } from '../table/table-calls.ts';
 import { columnsOf, type Role } from '../table/table-columns.ts';
 import { absentKeyTest, fieldValue, isPlaceholder } from '../table/table-values.ts';
 
@@ -40,11 +41,13 @@ export function applyTableRules(
   for (const { line, fields } of records) {
     const word = (role: Role): string => lowerCase(fields.get(nameOf(role)));
     const [f, type, client] = [word('f'), outcomes.get(word('type')), word('process')];
+    const isDisputed = fields.entries().some((field) => otherOutcome({ f, type: type ?? 'ok' }, ...field));
     for (const [name, value] of fields) {
       const isResult =
         roleOf(name) === 'result' && queryFunctions.has(f) && !isAcknowledgement(lowerCase(value));
       if (name === nameOf('value') || isResult) {
-        if (typeof value === 'string') values.push({ line, fields, name, f, type, client, value });
+        if (typeof value === 'string')
+          values.push({ line, fields, name, f, type, client, value, isDisputed });
         else isText ||= hasTypedText(value);
       } else if (typeof value !== 'string') continue;
       else if (times.includes(name)) fields.set(name, timeOf(value, mayHaveCommas));

@@ -24,6 +24,7 @@ import { type Fields, type ImportedOperation, importOperation, marks } from './i
 import type { CodeStyle } from './imported-value.ts';
 import { findAmbiguousNil, firstKeyedRead } from './nil-pairs.ts';
 import { processNotes } from './process-notes.ts';
+import { withSourceMark } from './source-mark.ts';
 import { askingAboutOrder, backwardNote } from './time-order.ts';
 
 interface PlacedRecord {
@@ -64,6 +65,7 @@ export class ImportedHistory {
   #indexOffset = 0;
   #isRenumbered = false;
   #hasIndices = false;
+  #hasRecords = false;
   #untimedFaults = 0;
   #truncated: LoadedHistory['truncated'];
   /** Undefined until a record decides it; null if records are events. */
@@ -77,6 +79,7 @@ export class ImportedHistory {
   /** Whether only per-process order is known, and not real-time order. Set before the first op. */
   hasSessionsOnly = false;
   #hasSessionsMark = false;
+  #sourceMark: Json | undefined;
   /** Set by a reader that has found the lines to be in no order. */
   hasOnlyTimeOrder = false;
 
@@ -87,14 +90,14 @@ export class ImportedHistory {
     this.#keyed = keyed;
   }
 
-  /** Whether the next record is the first, and no function of `--map` is to get it as it is. */
+  /** Whether the next record is the first. */
   get mayUnwrapHistory(): boolean {
-    const hasRecords = this.builder.length > 0 || this.#held.length > 0 || this.#form !== undefined;
-    return !hasRecords && this.mapping === undefined;
+    return this.builder.length === 0 && !this.#hasRecords;
   }
 
   /** Adds a record of the file. Throws a HistoryFileError. */
   add(fields: Fields, place: Place): void {
+    this.#hasRecords = true;
     if (this.mapping === undefined) return this.addRecord(fields, place);
     for (const record of this.mapping.apply(fields, place)) this.addRecord(record, place);
   }
@@ -133,7 +136,7 @@ export class ImportedHistory {
       const op = importOperation(fields, this.style);
       if (this.hasSessionsOnly && !this.#hasSessionsMark) op.ext = { ...op.ext, [marks.order]: 'sessions' };
       this.#hasSessionsMark = this.hasSessionsOnly;
-      if (this.builder.length === 0) this.#readMark(fields.get(marks.keyed));
+      if (this.builder.length === 0) this.#readMarks(fields);
       this.#checkIndex(op.index);
       this.startAt(place);
       const isUntimed = op.time === undefined;
@@ -263,7 +266,7 @@ export class ImportedHistory {
       ...(this.#truncated === undefined ? {} : { truncated: this.#truncated }),
       ...(ambiguity === undefined ? {} : { ambiguity }),
     };
-    return askingAboutOrder(loaded, {
+    return askingAboutOrder(withSourceMark(loaded, this.#sourceMark), {
       times: this.#times,
       hasUntimedCalls: this.#times.missing > this.#untimedFaults,
       hasIndices: this.#hasIndices,
@@ -295,7 +298,9 @@ export class ImportedHistory {
     );
   }
 
-  #readMark(mark: Json | undefined): void {
+  #readMarks(first: Fields): void {
+    this.#sourceMark = first.get(marks.source);
+    const mark = first.get(marks.keyed);
     if (mark !== undefined && typeof mark !== 'boolean') {
       throw new FormatError(`${marks.keyed} is ${bare(JSON.stringify(mark))}; expected true or false`);
     }

@@ -20,6 +20,8 @@ export type ImportedOperation = Omit<Op, 'index' | 'time' | 'process' | 'ext'> &
 export const marks = {
   /** On the first op: whether values are pairs of key and value. */
   keyed: 'faultline/keyed',
+  /** On the first op: what the file that was converted left open. */
+  source: 'faultline/source',
   found: 'faultline/found',
   /** The type of a nemesis op, for which Jepsen has only info. */
   type: 'faultline/type',
@@ -46,7 +48,7 @@ export interface Fields {
 }
 
 const opFields = new Set(['index', 'time', 'type', 'process', 'f', 'key', 'value', 'node', 'error']);
-const consumed = new Set<string>([marks.found, marks.type, marks.keyed]);
+const consumed = new Set<string>([marks.found, marks.type, marks.keyed, marks.source]);
 
 /** Throws a FormatError. */
 export function importOperation(fields: Fields, style: CodeStyle): ImportedOperation {

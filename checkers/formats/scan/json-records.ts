@@ -1,4 +1,4 @@
-// Finds the fields of flat JSON records, in JSON Lines or in an array. It takes only records that no step in records/structs/ would change.
+// Finds the fields of flat JSON records, in JSON Lines or in an array.
 
 import type { Buffer } from 'node:buffer';
 import { ABSENT } from '../../history/columns.ts';
@@ -8,13 +8,11 @@ import { closingQuote, FALLBACK, FormReader, isEnd, maxDigits } from '../lines/f
 import { endOfItem } from '../readers/json-spans.ts';
 import { wrapperMembers } from '../readers/wrapped-history.ts';
 import { isWholeCall } from '../records/record-form.ts';
-import { isUnset } from '../records/structs/record-fields.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
 import { namedMicroOps } from '../rules/micro-operations.ts';
 import { type CallColumns, cellNumber } from '../table/call-columns.ts';
 import { isPlainWrite, queryFunctions } from '../table/table-calls.ts';
-import { plainName } from '../table/table-columns.ts';
 import type { TableLayout } from '../table/table-layout.ts';
 import { layoutWith, maxFields, RecordNames } from './record-names.ts';
 import { addScannedCalls, unlessUnusual } from './scan-calls.ts';
@@ -77,8 +75,7 @@ class JsonRecords extends ScannedRows {
     this.layout = layout;
     this.#names = new RecordNames(layout);
     const convert = (json: Json): Json | undefined => {
-      const mayBeStruct = isJsonObject(json) && plainName(this.#names.valueName) !== 'value';
-      if (mayBeStruct || (style !== 'own' && namedMicroOps(json) !== json)) throw new UnusualRows();
+      if (style !== 'own' && namedMicroOps(json) !== json) throw new UnusualRows();
       return importValue(json);
     };
     this.#forms = new FormReader(dictionary, 'indented json', convert);
@@ -109,10 +106,6 @@ class JsonRecords extends ScannedRows {
   settleValues({ f, value }: CallColumns): undefined {
     const { dictionary } = this;
     const isQuery = memo((name) => queryFunctions.has(this.textOf(name)));
-    const hasResult = (id: number, call: number): boolean =>
-      isQuery(f[call]!) && !isUnset(dictionary.get(id));
-    // Otherwise, the results may be in one of the other fields.
-    if (this.layout.columns.others.length > 0 && !value.some(hasResult)) throw new UnusualRows();
     // Go has no other string for an absent key.
     const empty = dictionary.intern('');
     if (!value.includes(empty)) return;
@@ -184,13 +177,8 @@ class JsonRecords extends ScannedRows {
     if (kind === 'value') this.#value = this.#readValue(column, start, isString);
     else if (kind === 'f' && !isString) throw new UnusualRows();
     else if (!isString) this.#readNumberOrNull(column, kind === 'time');
-    // Such a field may hold the outcomes, and its escapes have not been checked.
-    else if (kind === 'other' && (this.#isEscaped(column) || this.#saysOk(column))) throw new UnusualRows();
-  }
-
-  #saysOk(column: number): boolean {
-    const length = this.to[column]! - this.from[column]!;
-    return length === 2 && this.textAt(column) === 'ok';
+    // Its escapes have not been checked.
+    else if (kind === 'other' && this.#isEscaped(column)) throw new UnusualRows();
   }
 
   #readString(column: number): void {

@@ -38,10 +38,6 @@ export class RecordNames {
     return this.#quoted.length;
   }
 
-  get valueName(): string {
-    return this.layout.header.cells[this.kinds.indexOf('value')] ?? '';
-  }
-
   /** In bytes, with its quotes. */
   lengthOf(column: number): number {
     return this.#quoted[column]!.length;

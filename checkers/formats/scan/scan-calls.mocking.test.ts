@@ -40,7 +40,7 @@ function tableFrom(random: Random): string {
     f: pick(['f', 'operation'], 2),
     key: pick(['key', ''], 2),
     value: 'value',
-    type: pick(['type', 'success', ''], 3),
+    type: pick(['type', 'type', 'type', 'success', '', '', '', 'ok'], 8),
     start: pick(['start_ms', 'start', 'start_ns', 'invoke_time'], 4),
     end: pick(['end_ms', 'end', 'end_ns', 'complete_time'], 4),
     more: pick(['', 'latency', 'node', 'error', 'result', 'message'], 4),
@@ -61,16 +61,16 @@ function tableFrom(random: Random): string {
     const isOver = random(8) > 0;
     const cells = {
       client: pick(['0', '1', '2', 'a', '', 'nemesis', '-'], 4),
-      f: pick(['read', 'write', 'Write', 'cas', 'ok'], 3),
+      f: pick(['read', 'write', 'Write', 'cas', 'read', 'write', 'ok', '1'], 3),
       key: pick(['x', '3', 'y z', '', '"3"', '[1]'], 3),
       value: pick(values, 4),
       type:
-        heads.type === 'success'
-          ? pick(['true', 'false', 'maybe'], 2)
+        heads.type === 'success' || heads.type === 'ok'
+          ? pick(['true', 'true', 'true', 'true', 'TRUE', 'false', 'maybe', ''], 6)
           : pick([isOver ? 'ok' : 'info', 'fail', 'OK', 'x', 'invoke', '', '404', 'error']),
       start: time(0) + (random(4) === 0 ? ending : ''),
       end: isOver ? time(random(6)) + (random(4) === 0 ? ending : '') : pick(['', '-1', 'NaN']),
-      more: pick(['', '5', 'x', 'timeout', 'not found', 'NULL'], 4),
+      more: pick(['', '5', 'x', 'timeout', 'not found', 'NULL', 'ok'], 4),
     };
     const used = Object.entries(cells).filter(([name]) => heads[name as keyof typeof heads] !== '');
     return (

@@ -1,15 +1,21 @@
 // The fast path for typical files with one operation per row or record: reads the calls directly from the bytes, without allocating an
-// object or a string per call. Other files fall back on read-table.ts and call-records.ts, which also report errors.
+// object or a string per call. Other files fall back on read-table.ts and call-records.ts, which also report errors. So does
+// every file that a step in records/structs/ might change.
 
 import { Buffer, isUtf8 } from 'node:buffer';
 import { ABSENT, FAIL, INFO, typeCode } from '../../history/columns.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { KeyNumbers } from '../../history/key-numbers.ts';
+import { isJsonObject } from '../../json.ts';
+import { roleOf } from '../fields/field-roles.ts';
+import { outcomes } from '../fields/stated-outcome.ts';
+import { mayBeAnswer } from '../records/structs/flags.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { addCalls, indeterminateCallsNote, makeTimesRelative } from '../table/add-calls.ts';
 import { type CallColumns, callColumns, firstCalls } from '../table/call-columns.ts';
-import { callsOf, isErrorCell, queryFunctions } from '../table/table-calls.ts';
-import { isResultColumn, type Role, type TimeColumn, type Unit } from '../table/table-columns.ts';
+import { isZeroValue } from '../table/query-results.ts';
+import { callsOf, isErrorCell, isPlainWrite, queryFunctions } from '../table/table-calls.ts';
+import { isResultColumn, plainName, type Role, type TimeColumn, type Unit } from '../table/table-columns.ts';
 import { countDropped, isMetadata } from '../table/table-extras.ts';
 import type { TableLayout } from '../table/table-layout.ts';
 import { isPlaceholder } from '../table/table-values.ts';
@@ -91,6 +97,8 @@ class CallScanner {
   #count = 0;
   #absentKeys = 0;
   #hasStatedSuccess = false;
+  /** Whether a flag such as `ok` is false for every write; undefined before the first. */
+  #areWritesUnflagged: boolean | undefined;
   readonly #indeterminate = { count: 0, line: 0 };
 
   readonly #known = memo((cell) => (isPlaceholder(this.#rows.textOf(cell)) ? ABSENT : cell));
@@ -125,8 +133,10 @@ class CallScanner {
   }
 
   scan(): void {
+    const mayBeOutcome = ({ at }: { at: number }): boolean => outcomes.has(this.#rows.textAt(at));
     while (this.#rows.next()) {
       if (this.#rows.layout !== this.#layout) this.#at = positionsOf((this.#layout = this.#rows.layout));
+      if (this.#count === 0 && this.#layout.columns.others.some(mayBeOutcome)) throw new UnusualRows();
       this.#add(this.#count++);
     }
   }
@@ -136,12 +146,26 @@ class CallScanner {
     const calls = firstCalls(this.#calls, this.#count);
     makeTimesRelative(calls);
     const note = rows.settleValues(calls, this.#times.hasDecimals);
-    if (note !== undefined) history.notes.push(note);
+    if (this.#areWritesUnflagged === true || this.#mayHideValues(calls)) throw new UnusualRows();
+    history.notes.push(
+      ...(note === undefined ? [] : [note]),
+      ...this.#times.unitNotes([this.#at.start, this.#at.end]),
+    );
     const { count, line } = this.#indeterminate;
     if (count > 0) history.notes.push(indeterminateCallsNote(count, line));
     history.areSuccessesAssumed = !this.#hasStatedSuccess;
     countDropped(rows.layout, (at) => rows.filledCells[at]!, history);
     return calls;
+  }
+
+  /** Whether the values may be structs, or the results of reads may be in another column. */
+  #mayHideValues({ f, value }: CallColumns): boolean {
+    const [rows, { header, columns }] = [this.#rows, this.#layout];
+    const isStruct = (id: number): boolean => id >= 0 && isJsonObject(rows.dictionary.get(id));
+    if (plainName(header.cells[this.#at.value] ?? '') !== 'value' && value.some(isStruct)) return true;
+    const hasResult = (id: number, call: number): boolean =>
+      queryFunctions.has(rows.textOf(f[call]!)) && !isZeroValue(rows.textOf(id));
+    return columns.others.length > 0 && !value.some(hasResult);
   }
 
   #add(call: number): void {
@@ -184,7 +208,14 @@ class CallScanner {
     ]);
     const cells = names.map((_, column) => rows.textOf(given.get(column) ?? ABSENT));
     const [call] = callsOf(this.#layout, [{ line: rows.line, cells }], (text) => text);
-    if (call === undefined || call.type === 'invoke') throw new UnusualRows();
+    if (call === undefined || call.type === 'invoke' || !/^\p{L}/u.test(call.f)) throw new UnusualRows();
+    const flag = names[at.type] ?? '';
+    if (roleOf(flag) === 'success') {
+      const isUnexplained = call.type !== 'ok' && call.error === '' && mayBeAnswer(flag, call.f);
+      if (isUnexplained || this.#known(type) === ABSENT) throw new UnusualRows();
+      if (isPlainWrite(call.f))
+        this.#areWritesUnflagged = this.#areWritesUnflagged !== false && call.type !== 'ok';
+    }
     this.#hasStatedSuccess ||= call.type === 'ok';
     const code = typeCode[call.type ?? 'ok'];
     return {

@@ -1,7 +1,7 @@
 // Reads the times of scanned rows as nanoseconds since the first one.
 
 import { digitsOf, type TimeColumn, type Unit } from '../table/table-columns.ts';
-import { likelyUnit, parseDate, unitOfTimes } from '../table/table-times.ts';
+import { guessedUnitNotes, likelyUnit, parseDate, unitOfTimes } from '../table/table-times.ts';
 import { type ScannedRows, UnusualRows } from './scanned-rows.ts';
 
 const point = 46;
@@ -47,6 +47,10 @@ export class ScannedTimes {
   get likelyUnit(): Unit | undefined {
     if (this.unit === undefined || this.#notation !== 'numbers') return this.unit;
     return unitOfTimes(this.#longestStart, this.#maxStartDistance / 10 ** digitsOf(this.unit));
+  }
+
+  unitNotes(columns: readonly TimeColumn[]): string[] {
+    return guessedUnitNotes(columns, this.#longestStart, this.unit ?? 'ms');
   }
 
   /** NaN if the cell is not a plain number. */

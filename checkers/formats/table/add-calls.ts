@@ -37,7 +37,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
   const withError = new Set(error.keys());
   const add = (call: number, code: number, time: number): void => {
     const output = calls.output.size === 0 ? undefined : calls.output.get(call);
-    const hasValue = code === typeCode.ok || output !== undefined || !queries.has(f[call]!);
+    const hasValue = code !== INVOKE || output !== undefined || !queries.has(f[call]!);
     const own = code === typeCode.ok ? (output ?? value[call]!) : value[call]!;
     const ownError = code === INVOKE || error.size === 0 ? ABSENT : (error.get(call) ?? ABSENT);
     const isAdded = history.addNumbers(
@@ -76,6 +76,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     }
     if (event % 2 === 1) {
       add(call, type[call]!, end[call]!);
+      if (type[call] === INFO) continue;
       if (processes[call] === client.main) client.idle.push(processes[call]!);
       else client.idle.unshift(processes[call]!);
       continue;

@@ -10,6 +10,9 @@ import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { wholeText } from '../readers/text-of-bytes.ts';
 import { mapAdvice } from '../records/map-records.ts';
+import { recordsOf, type Table, tableOf } from '../records/record-table.ts';
+import { plainRecords } from '../records/structs/plain-records.ts';
+import { namesOf } from '../records/structs/record-fields.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { marks } from '../rules/imported-operation.ts';
 import { importValue } from '../rules/imported-value.ts';
@@ -25,7 +28,7 @@ import { type TimeColumn, type Unit } from './table-columns.ts';
 import { checkExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
 import { firstRows, type Row, rowsOf } from './table-rows.ts';
-import { likelyUnit, TimeReader, unitOfTimes } from './table-times.ts';
+import { guessedUnitNotes, likelyUnit, TimeReader, unitOfTimes } from './table-times.ts';
 import { fieldValue, isPlaceholder } from './table-values.ts';
 
 const expectedColumns =
@@ -42,9 +45,10 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   const { notes, reading } = history;
   if (!history.keepsFields && addScannedCalls(file, (bytes) => openRows(bytes, history), history)) return;
   const text = wholeText(file.bytes);
-  const layout = layoutOf(text);
-  if (layout === undefined) throw missingHeaderError(text);
-  const rows = withMeantSpaces(dataRows(text, layout, history), layout, reading);
+  const found = layoutOf(text);
+  if (found === undefined) throw missingHeaderError(text);
+  const table = { layout: found, rows: withMeantSpaces(dataRows(text, found, history), found, reading) };
+  const { layout, rows } = history.keepsFields || found.columns.time ? table : plainTable(table, history);
   if (!history.keepsFields) checkExtras(layout, rows, history);
   const { start, end, time } = layout.columns;
   const columns = [start, end, time].filter((column) => column !== undefined);
@@ -52,9 +56,16 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   const known = callsOf(layout, rows, fieldValue);
   const calls = history.keepsFields ? withAllFields(known, layout, cellValue) : known;
   const values = valuesOf(calls, layout.separator === ';', hasCommas, notes, reading);
-  if (start === undefined || end === undefined)
-    addEvents(calls, values, time as TimeColumn, hasCommas === true, history);
-  else addWholeCalls(calls, values, { start, end }, hasCommas === true, history);
+  if (time === undefined) addWholeCalls(calls, values, layout, hasCommas === true, history);
+  else addEvents(calls, values, time, hasCommas === true, history);
+}
+
+function plainTable(table: Table, history: ImportedHistory): Table {
+  const [records, lines] = [recordsOf(table), table.rows.map(({ line }) => line)];
+  const plain = plainRecords(records, history, lines);
+  if (plain.every((record, row) => record === records[row])) return table;
+  history.hasOtherColumns = namesOf(plain).join() !== namesOf(records).join();
+  return tableOf(plain, lines, table.layout.separator, table.layout.header.line);
 }
 
 export function firstSeparator(text: string): string {
@@ -70,14 +81,16 @@ function openRows(bytes: Buffer, { builder }: ImportedHistory): CsvRows | undefi
 export function addWholeCalls(
   calls: readonly TableCall[],
   values: readonly (Json | undefined)[],
-  columns: Readonly<Record<'start' | 'end', TimeColumn>>,
+  { columns }: TableLayout,
   hasCommas: boolean,
   history: ImportedHistory,
 ): void {
-  const { start, end } = columns;
-  const times = new TimeReader(start.unit ?? end.unit ?? unitOfColumn(calls, start), hasCommas);
+  const [start, end] = [columns.start!, columns.end!];
+  const unit = start.unit ?? end.unit ?? unitOfColumn(calls, start);
+  const times = new TimeReader(unit, hasCommas);
   history.areSuccessesAssumed = !calls.some(({ type }) => type === 'ok');
-  addCalls(columnsOfCalls(calls, values, columns, times, history), history);
+  history.notes.push(...guessedUnitNotes([start, end], longestOf(calls, start), unit));
+  addCalls(columnsOfCalls(calls, values, { start, end }, times, history), history);
 }
 
 function missingHeaderError(text: string): FormatError {
@@ -171,7 +184,10 @@ function columnsOfCalls(
     const from = times.read(cells[start.at] ?? '', start, line);
     const isUnset = endOf(call) === '0' && from > 0n;
     const isMissing =
-      type === 'info' || isUnset || isPlaceholder(endOf(call)) || times.isMissing(endOf(call));
+      (type === 'info' && call.isDisputed !== true) ||
+      isUnset ||
+      isPlaceholder(endOf(call)) ||
+      times.isMissing(endOf(call));
     if (type === 'invoke')
       throw new FormatError('type is invoke in a row that has an end time; expected ok, fail or info', {
         line,
@@ -226,14 +242,21 @@ function addEvents(
   // Like the times of events in JSON, small integers are nanoseconds. A fraction of one would be lost.
   const areNanos = likely === 'ms' && calls.every(({ cells }) => /^-?\d+$/.test(cells[column.at] ?? ''));
   const times = new TimeReader(column.unit ?? (areNanos ? 'ns' : likely), hasCommas);
+  if (!areNanos) history.notes.push(...guessedUnitNotes([column], longestOf(calls, column), likely));
   const nanos = calls.map(({ cells, line }) => times.read(cells[column.at] ?? '', column, line));
   const first = nanos.reduce((min, each) => (each < min ? each : min), nanos[0] ?? 0n);
   const rows = calls.map((call, at) => ({ call, time: Number(nanos[at]! - first), value: values[at] }));
   const sorted = sortedIfUnpaired(rows);
   history.hasOnlyTimeOrder = sorted !== undefined;
   for (const { call, time, value } of sorted ?? rows) {
-    const { client, type = '', error } = call;
-    addOp(call, { process: processOf(client), type, time, value, error }, history);
+    const { client, type = '', f, key, node, error, line, ext = {} } = call;
+    const fields = new Map<string, Json>(extraEntries(ext));
+    fields.set('process', processOf(client)).set('type', type).set('time', time).set('f', f);
+    if (key !== '') fields.set('key', cellValue(key));
+    if (node !== '') fields.set('node', node);
+    if (error !== '') fields.set('error', error);
+    if (value !== undefined) fields.set('value', value);
+    history.addEvent(fields, { line, column: 1 });
   }
 }
 
@@ -245,26 +268,4 @@ function extraEntries(ext: NonNullable<TableCall['ext']>): [string, Json][] {
 /** The number or the name of the process. */
 function processOf(client: string): number | string {
   return /^(?:0|[1-9]\d{0,8})$/.test(client) ? Number(client) : client;
-}
-
-interface TableOp {
-  readonly process: Json;
-  readonly type: string;
-  readonly time: number;
-  readonly value: Json | undefined;
-  readonly error: string;
-}
-
-function addOp(
-  { f, key, node, line, ext }: TableCall,
-  { process, type, time, value, error }: TableOp,
-  history: ImportedHistory,
-): void {
-  const fields = new Map<string, Json>(extraEntries(ext ?? {}));
-  fields.set('process', process).set('type', type).set('time', time).set('f', f);
-  if (key !== '') fields.set('key', cellValue(key));
-  if (node !== '') fields.set('node', node);
-  if (error !== '') fields.set('error', error);
-  if (value !== undefined) fields.set('value', value);
-  history.addEvent(fields, { line, column: 1 });
 }

@@ -2,12 +2,13 @@
 
 import { mayBeNothing, meaningOf } from '../../history/error-meanings.ts';
 import { FormatError } from '../../history/history-file-error.ts';
-import { isOpField, type Op } from '../../history/operation.ts';
+import { isOpField, type Op, type OpType } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import type { Reading } from '../../readings/reading.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { conditionalCalls } from '../fields/field-roles.ts';
+import { otherOutcome, outcomes, statusOutcome, vagueFailures } from '../fields/stated-outcome.ts';
 import { mapAdvice } from '../records/map-records.ts';
 import { type ResultCells, resultWins } from './query-results.ts';
 import { isResultColumn, type Role, resultNameOf } from './table-columns.ts';
@@ -15,8 +16,6 @@ import { isExtraField } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import type { Row } from './table-rows.ts';
 import { absentKeyTest, isPlaceholder, listedStrings, ValueReader } from './table-values.ts';
-
-type Type = 'invoke' | 'ok' | 'fail' | 'info';
 
 /** A row with its cells by role, which are empty if unknown. */
 export interface TableCall extends Row {
@@ -28,9 +27,11 @@ export interface TableCall extends Row {
   readonly value: string;
   /** Whether `value` comes from the column of results. */
   readonly isValueResult: boolean;
-  readonly type: Type | undefined;
+  readonly type: OpType | undefined;
   /** Whether only an error or the word `false` says that the call failed. It may still have taken effect. */
   readonly isIndeterminate: boolean;
+  /** Whether another cell states another outcome, for which the call keeps its end and its result. */
+  readonly isDisputed?: boolean;
   /** The other cells that may change what the call means. */
   readonly ext: Op['ext'];
   /** The result, if it is recorded apart from the argument. */
@@ -39,35 +40,6 @@ export interface TableCall extends Row {
 
 /** Functions whose value is their result and not their argument. */
 export const queryFunctions: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'pop', 'list']);
-
-/** These do not say whether the call took effect. */
-export const vagueFailures: readonly string[] = ['false', 'failed', 'failure', 'error', 'err'];
-
-/** Maps the words that tables use for outcomes to op types. */
-export const outcomes: ReadonlyMap<string, Type> = new Map([
-  ...['invoke', 'ok', 'fail', 'info'].map((type) => [type, type as Type] as const),
-  ...['success', 'true', 'succeeded', 'completed', 'committed', 'value', 'found'].map(
-    (word) => [word, 'ok'] as const,
-  ),
-  ...[
-    'unknown',
-    'timeout',
-    'timed_out',
-    'indeterminate',
-    'ambiguous',
-    'uncertain',
-    'pending',
-    ...vagueFailures,
-  ].map((word) => [word, 'info'] as const),
-]);
-
-/** The outcome that a status implies. Only "not found" and "precondition failed" rule out an effect, and 202 promises none yet. */
-function statusOutcome(status: string): Type | undefined {
-  if (/^(?:not[-_ ]?found|(?:cas[-_ ])?mismatch)$/.test(status)) return 'fail';
-  if (!/^[2-5]\d\d$/.test(status)) return undefined;
-  if (status === '404' || status === '412') return 'fail';
-  return status.startsWith('2') && status !== '202' ? 'ok' : 'info';
-}
 
 /** Reads a cell that is not empty, given the name of its column and the index of its row. */
 export type CellReader = (text: string, name: string, row: number) => Json;
@@ -100,9 +72,6 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
     all.filter(({ f }) => !queryFunctions.has(f)),
     resultColumn?.name ?? '',
   );
-  const areWriteResultsUnused =
-    all.every(({ f, result }) => !isPlainWrite(f) || result === '0') &&
-    all.some((each) => queryFunctions.has(each.f) && wins(each));
   // A column that has only the outcomes of writes may have the results of reads.
   const written = new Set(hasResults ? rows.map(({ cells }) => resultCells(cells).value) : []);
   written.delete('');
@@ -142,14 +111,11 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       !/^[[{]/.test(result) && isAcknowledgement(result) && !(isWinner && /^(?:|true)$/i.test(result));
     const isQueryResult = queryFunctions.has(f) && !isStatus && start !== undefined;
     const isValue = isQueryResult && f !== 'list' && (cell('value') === '' || isWinner);
-    const isUnused = areWriteResultsUnused && isPlainWrite(f);
     const isOutput = isQueryResult && f === 'list';
     const fields = texts
       .filter(
         ([name, text]) =>
-          text !== '' &&
-          !isPlaceholder(text) &&
-          !((isValue || isOutput || isUnused) && name === resultColumn?.name),
+          text !== '' && !isPlaceholder(text) && !((isValue || isOutput) && name === resultColumn?.name),
       )
       .map(([name, text]): [string, Json] => [name, readCell(text, name, row)]);
     // For these functions, true and false are what the call returned.
@@ -160,6 +126,8 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       (conditionalCalls.has(f) || f === 'contains');
     if (isResult) fields.push([typeName, outcome === 'true']);
     const value = isValue ? result : cell('value');
+    const code = error === '' && type !== undefined && type !== 'ok' && isErrorCell(f, value) ? value : error;
+    const ownType = isResult ? 'ok' : (type ?? outcomeOfError(f, error));
     // No object spread here: it takes several times the time and memory.
     return {
       line,
@@ -168,12 +136,15 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       f,
       key: isAbsentKey(cell('key')) ? '' : cell('key'),
       node: known('node'),
-      error: error === '' && type !== undefined && type !== 'ok' && isErrorCell(f, value) ? value : error,
+      error: code,
       value,
       isValueResult: isValue,
       output: isOutput ? readCell(result, resultColumn?.name ?? '', row) : undefined,
       ext: fields.length === 0 ? undefined : Object.fromEntries(fields),
-      type: isResult ? 'ok' : (type ?? outcomeOfError(f, error)),
+      type: ownType,
+      isDisputed: fields.some((field) =>
+        otherOutcome({ f, type: ownType ?? 'ok', error: { code } }, ...field),
+      ),
       isIndeterminate: outcome === '' || vagueFailures.includes(outcome),
     };
   });
@@ -188,7 +159,7 @@ function errorOf(text: string, status: string): string {
 }
 
 /** For a call without an outcome. Only a read's error for an absent key is known to be definite. */
-function outcomeOfError(f: string, error: string): Type | undefined {
+function outcomeOfError(f: string, error: string): OpType | undefined {
   if (error === '') return undefined;
   return queryFunctions.has(f) && meaningOf({ code: error }) === 'absent' ? 'fail' : 'info';
 }
@@ -208,7 +179,12 @@ export function isErrorCell(f: string, text: string): boolean {
   return isWords && ['read', 'get', 'dequeue', 'pop'].includes(f) && mayBeNothing(meaningOf({ code: text }));
 }
 
-export type ValueCell = Pick<TableCall, 'line' | 'client' | 'f' | 'type' | 'value'>;
+export type ValueCell = Pick<TableCall, 'line' | 'client' | 'f' | 'type' | 'value' | 'isDisputed'>;
+
+/** A failed read may have an error in place of its result. */
+export function isUnanswered({ f, type, isDisputed }: ValueCell): boolean {
+  return (type === 'fail' || type === 'info') && isDisputed !== true && queryFunctions.has(f);
+}
 
 /** The value of each call. Throws a FormatError if a cell is ambiguous. `notes` receive the assumptions that were made. */
 export function valuesOf(
@@ -226,9 +202,6 @@ export function valuesOf(
   /** A placeholder such as NULL is not an argument either, if the function never has one. */
   const isAbsent = ({ f, value }: ValueCell): boolean =>
     value === '' || (isPlaceholder(value) && !withArguments.has(f));
-  /** A failed read may have an error in place of its result. */
-  const isUnanswered = ({ f, type }: ValueCell): boolean =>
-    (type === 'fail' || type === 'info') && queryFunctions.has(f);
   const answered = calls.filter((call) => call.client !== 'nemesis' && !isUnanswered(call));
   const given = answered.filter((call) => !isAbsent(call));
   const placeholders = answered.filter(

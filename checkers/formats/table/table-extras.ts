@@ -32,7 +32,7 @@ export function countDropped(
   filledCells: (at: number) => number,
   history: ImportedHistory,
 ): void {
-  history.hasOtherColumns = others.length > 0;
+  history.hasOtherColumns ||= others.length > 0;
   const result = resultNameOf(others.map(({ name }) => name));
   for (const { at, name } of others)
     if (!isExtraField(name) && name !== result) history.ignored.add('field', name, filledCells(at));
@@ -66,7 +66,9 @@ export function checkExtras(layout: TableLayout, rows: readonly Row[], history: 
   );
   const missing = {
     value: columns.roles.has('value') ? [] : suspects.filter(({ name }) => !/id$/i.test(name)),
-    key: columns.roles.has('key') ? [] : suspects.filter(({ at }) => hasRepeatedValues(cellsOf(at))),
+    key: columns.roles.has('key')
+      ? []
+      : suspects.filter(({ at, name }) => roleOf(name) !== 'status' && hasRepeatedValues(cellsOf(at))),
     output: result === undefined ? suspects.filter(({ at }) => holdsResults(layout, rows, at)) : [],
   };
   const roles = Object.entries(missing).filter(([, candidates]) => candidates.length > 0);

@@ -128,3 +128,12 @@ export function unitOfTimes(longest: string, maxDistance: number): Unit {
   const unit = likelyUnit(longest);
   return maxDistance * 10 ** digitsOf(unit) > Number.MAX_SAFE_INTEGER / 2 ? 'ns' : unit;
 }
+
+/** Says so if neither the names of the time columns nor the size of their `longest` number show the unit. */
+export function guessedUnitNotes(columns: readonly TimeColumn[], longest: string, unit: Unit): string[] {
+  const isShown =
+    columns.some((column) => column.unit !== undefined) || !(Number(longest.replace(',', '.')) < 1e9);
+  if (isShown) return [];
+  const advice = 'if the durations look wrong, end its name with _s, _ms, _us or _ns';
+  return [`${bare(columns[0]?.name ?? '')} has no unit, so ${unit} is a guess; ${advice}`];
+}

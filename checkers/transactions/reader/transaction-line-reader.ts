@@ -520,7 +520,7 @@ export class TransactionLineReader {
  * real-time order.
  */
 function tableFor(bytes: Buffer): TransactionTable | undefined {
-  if (bytes.subarray(0, 1 << 16).includes(marks.order)) return undefined;
+  if ([marks.order, marks.source].some((mark) => bytes.subarray(0, 1 << 16).includes(mark))) return undefined;
   const match = /\[\s*(?::|")(append|w)["\s]/u.exec(bytes.toString('latin1', 0, 1 << 16));
   return match === null ? undefined : new TransactionTable(match[1] === 'append' ? 'lists' : 'registers');
 }

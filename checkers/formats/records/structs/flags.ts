@@ -100,9 +100,8 @@ function asOutcome(records: Records, name: string, { reading }: StepContext): Re
   const isExplained = (record: Fields): boolean =>
     !isUnset(errorOf(record)) || names.some((other) => saysUnanswered(other, record.get(other) ?? null));
   const unexplained = records.filter((record) => isFalse(record) && !isExplained(record));
-  const mayMeanAbsent = plainName(name) === 'ok' && !names.some((other) => roleOf(other) === 'presence');
-  const mayBeAnswer = (f: string): boolean => isCas(f) || (mayMeanAbsent && queryFunctions.has(f));
-  const candidates = unexplained.filter((record) => mayBeAnswer(functionOf(record)));
+  const hasPresence = names.some((other) => roleOf(other) === 'presence');
+  const candidates = unexplained.filter((record) => mayBeAnswer(name, functionOf(record), hasPresence));
   const isInDoubt =
     name === nameOfRole(names, 'type') &&
     candidates.length > 0 &&
@@ -114,4 +113,9 @@ function asOutcome(records: Records, name: string, { reading }: StepContext): Re
       return changed(record, { [name]: true, [isCas(functionOf(record)) ? 'swapped' : 'found']: false });
     return isFalse(record) ? changed(record, { [name]: false }) : record;
   });
+}
+
+/** `hasPresence`: another field says whether a read found its key. */
+export function mayBeAnswer(flag: string, f: string, hasPresence = false): boolean {
+  return isCas(f) || (plainName(flag) === 'ok' && !hasPresence && queryFunctions.has(f));
 }

@@ -30,14 +30,14 @@ interface Struct {
 }
 
 /** Moves those members into the records themselves. */
-export const nestedStructs: RecordStep = (records) => {
+export const nestedStructs: RecordStep = (records, _, lines) => {
   const input = structsIn(records, inputNames).find((struct) => describesCall(struct, records));
-  const calls = input === undefined ? records : flattened(records, input, 'input');
+  const calls = input === undefined ? records : flattened(records, input, 'input', lines);
   const output = structsIn(calls, outputNames).find(describesReply);
   if (output === undefined || returnsDocuments(calls, output, readerOf(calls, 'value'))) return calls;
   if (input === undefined && isRawReply(calls, output)) return calls;
   const marked = withMissingOutputs(calls, output);
-  return flattened(input === undefined ? marked : withoutUnusedArguments(marked), output, 'output');
+  return flattened(input === undefined ? marked : withoutUnusedArguments(marked), output, 'output', lines);
 };
 
 /** Whether some output is an object that was written. An object with one member is more likely a struct. */
@@ -116,35 +116,49 @@ function describesReply({ members }: Struct): boolean {
   );
 }
 
-function flattened(records: Records, { name, members }: Struct, side: 'input' | 'output'): Records {
+function flattened(
+  records: Records,
+  { name, members }: Struct,
+  side: 'input' | 'output',
+  lines: readonly number[],
+): Records {
   const memberOf = (record: Fields, member: string): Json | undefined => {
     const struct = record.get(name);
     return isJsonObject(struct) ? struct[member] : undefined;
   };
-  const taken = new Set(namesOf(records).flatMap((each) => (each === name ? [] : plainName(each))));
+  const taken = new Map(namesOf(records).flatMap((each) => (each === name ? [] : [[plainName(each), each]])));
   const result = side === 'output' ? nameOfRole(members, 'value') : undefined;
-  const isRepeated = (member: string): boolean =>
-    records.every((record) => sameValue(memberOf(record, member) ?? record.get(member), record.get(member)));
-  const targets = members.flatMap((member) => {
-    if (member === result) return [[member, 'output'] as const];
+  const targets = members.map((member) => {
+    if (member === result) return [member, 'output'] as const;
     // A field that is named like a version is the one that the call returned.
-    if (side === 'input' && isVersionName(member)) return [[member, `input_${member}`] as const];
-    if (!taken.has(plainName(member))) return [[member, member] as const];
-    return isRepeated(member) ? [] : [[member, secondName(member, side)] as const];
+    if (side === 'input' && isVersionName(member)) return [member, `input_${member}`] as const;
+    const own = taken.get(plainName(member)) ?? member;
+    const differing = records.findIndex((record) => differ(record.get(own), memberOf(record, member)));
+    return [member, differing === -1 ? own : secondName(member, side, lines[differing]!)] as const;
   });
-  return records.map((record) =>
-    changed(record, {
-      [name]: undefined,
-      ...Object.fromEntries(targets.map(([member, target]) => [target, memberOf(record, member)])),
-    }),
-  );
+  return records.map((record) => {
+    const moved = targets.map(([member, target]) => {
+      const [own, value] = [target === name ? undefined : record.get(target), memberOf(record, member)];
+      return [target, isBlank(value) ? (own ?? value) : value] as const;
+    });
+    return changed(record, { [name]: undefined, ...Object.fromEntries(moved) });
+  });
+}
+
+const isBlank = (value: Json | undefined): boolean => (value ?? '') === '';
+
+function differ(own: Json | undefined, member: Json | undefined): boolean {
+  return !isBlank(own) && !isBlank(member) && !sameValue(own, member);
 }
 
 /** For a member that differs from the record's own field of that name. Throws a FormatError if another name would hide its meaning. */
-function secondName(member: string, side: 'input' | 'output'): string {
+function secondName(member: string, side: 'input' | 'output', line: number): string {
   if (roleOf(member) === 'success' && plainName(member) !== 'applied') return 'applied';
-  if (roleOf(member) === undefined && columnsOf([member]).roles.size === 0) return `${side}_${member}`;
+  const { roles } = columnsOf([member]);
+  const isPlain = roleOf(member) === undefined && (roles.size === 0 || roles.has('error'));
+  if (isPlain || roleOf(member) === 'status') return `${side}_${member}`;
   throw new FormatError(
     `a record and its ${side} differ in ${bare(member)}; record only one of the two, ${mapAdvice}`,
+    { line },
   );
 }

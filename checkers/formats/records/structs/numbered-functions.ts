@@ -23,7 +23,7 @@ type Code = number | boolean;
 /** The numbers in Porcupine's own key-value model, and in the MIT labs. Only they tell an append from a put. */
 const porcupineFunctions = ['get', 'put', 'append'];
 
-export const numberedFunctions: RecordStep = (records, context) => {
+export const numberedFunctions: RecordStep = (records, context, [line = 1]) => {
   const name = nameOfRole(namesOf(records), 'f');
   if (name === undefined || records.some((record) => typeof record.get(name) === 'string')) return records;
   const zero = records.some((record) => typeof record.get(name) === 'boolean') ? false : 0;
@@ -36,6 +36,7 @@ export const numberedFunctions: RecordStep = (records, context) => {
   if (functions === undefined)
     throw new FormatError(
       `${bare(name)} does not name the functions, and the other fields do not show that they are gets and puts; record their names, use --model FILE, ${mapAdvice}`,
+      { line },
     );
   const meanings = Array.from(functions, ([code, f]) => `${code} is ${f}`).toSorted();
   context.guessedFunctions = `${bare(name)} ${meanings.join(', ')}`;

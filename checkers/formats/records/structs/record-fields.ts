@@ -8,10 +8,10 @@ import { columnsOf, type Role } from '../../table/table-columns.ts';
 export type Records = readonly Fields[];
 
 /** Receives what a step has assumed, and answers its questions. */
-export type StepContext = Pick<ImportedHistory, 'notes' | 'reading' | 'guessedFunctions'>;
+export type StepContext = Pick<ImportedHistory, 'notes' | 'reading' | 'guessedFunctions' | 'style'>;
 
-/** Returns its input if there is nothing to change. Throws a FormatError. */
-export type RecordStep = (records: Records, context: StepContext) => Records;
+/** Returns its input if there is nothing to change. `lines` has the line of each record. Throws a FormatError. */
+export type RecordStep = (records: Records, context: StepContext, lines: readonly number[]) => Records;
 
 /** The steps ask about the same records several times. */
 const knownNames = new WeakMap<Records, readonly string[]>();

@@ -1,7 +1,7 @@
 // A field that says `ok` or `fail` of every call has their outcomes, whatever its name.
 
 import { bare } from '../../../json-errors.ts';
-import { outcomes } from '../../table/table-calls.ts';
+import { outcomes } from '../../fields/stated-outcome.ts';
 import { changed, nameOfRole, namesOf, otherNames, type RecordStep } from './record-fields.ts';
 
 export const unnamedOutcomes: RecordStep = (records, { notes }) => {

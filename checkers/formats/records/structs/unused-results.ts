@@ -9,10 +9,12 @@ import {
   functionReader,
   isCas,
   isDelete,
+  isRead,
   isUnset,
   otherNames,
   type RecordStep,
   type Records,
+  readerOf,
 } from './record-fields.ts';
 
 const otherUpdates = ['append', 'add', 'increment', 'inc', 'incr', 'enqueue', 'push'];
@@ -25,13 +27,18 @@ export const unusedResults: RecordStep = (records) => {
 };
 
 function withoutUnused(records: Records, name: string): Records {
-  const functionOf = functionReader(records);
+  const [functionOf, valueOf] = [functionReader(records), readerOf(records, 'value')];
+  // Beside real results, a zero in every call is a return code.
+  const hasOwnResults = records.some((record) => isRead(functionOf(record)) && !isUnset(valueOf(record)));
+  if (hasOwnResults && records.every((record) => record.get(name) === 0)) return records;
   // False is how an update says that it was refused.
   const hasResult = (record: Fields): boolean => !isUnset(record.get(name)) || record.get(name) === false;
   const withResults = new Set(records.filter(hasResult).map(functionOf));
   const isUnused = (f: string): boolean =>
     !withResults.has(f) && (isPlainWrite(f) || isDelete(f) || isCas(f) || otherUpdates.includes(f));
   return records.map((record) =>
-    isUnused(functionOf(record)) ? changed(record, { [name]: undefined }) : record,
+    record.get(name) !== null && isUnused(functionOf(record))
+      ? changed(record, { [name]: undefined })
+      : record,
   );
 }
