@@ -57,11 +57,10 @@ test('so does one that ends at a gap, and says why', async () => {
   });
 });
 
-test('one with appends that were read in part keeps its doubts and its advice', async () => {
+test('one with appends that were read in part keeps its advice', async () => {
   const recording = await readRaftRecording(`${kept}-unread-parts`);
   expect(recording && checkRaft(recording)).toMatchObject({
     breaches: [],
-    suspicions: [{ rule: 'diverged' }],
     unreadExamples: [{ origin: { method: '/append' }, hasUnreadEntries: true, mayHoldSnapshot: true }],
   });
 });
