@@ -73,7 +73,7 @@ function valueAt(history: History, index: number, kind: ObjectKind): Json {
   return (kind === 'register' ? history.value(index) : elementsOf(history.value(index))) ?? null;
 }
 
-function nodeAt(history: History, index: number): string | undefined {
+export function nodeAt(history: History, index: number): string | undefined {
   for (const end of [index, history.partner(index)]) {
     const node = end === -1 ? undefined : (history.node(end) ?? history.raw.ext.get(end)?.[marks.node]);
     if (node !== undefined) return typeof node === 'string' ? node : canonicalJson(node);

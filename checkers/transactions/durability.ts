@@ -3,6 +3,7 @@
 import { BudgetError, checkpointOf } from '../budget/checkpoint.ts';
 import { type Budget, type CheckResult, withCaveat } from '../checker.ts';
 import { type DataKind, type FinalReads, finalReadsOf } from '../consistency/final-reads.ts';
+import { mayKeepWrites } from '../consistency/shared-writes.ts';
 import {
   type FinalState,
   finalStateOf,
@@ -69,7 +70,8 @@ function withFinalState(
   { kind = 'transactions', allow = [], isFile = false }: Options,
 ): CheckResult {
   const judgesNodes = state.lost.length === 0 && final.haveWaited && (isFile || final.isMarked);
-  const behind = judgesNodes ? undamaged(state.staleNodes, history) : [];
+  const behind =
+    judgesNodes && !mayKeepWrites(history, kind, allow) ? undamaged(state.staleNodes, history) : [];
   const losses = behind[0]?.missing ?? state.lost;
   const [first] = losses.toSorted((a, b) => a.writer.index - b.writer.index);
   if (first === undefined) return result;
@@ -81,10 +83,6 @@ function withFinalState(
   );
   const count = behind.length === 0 ? `${writes} lost` : `the final reads lack ${list(lacks)}`;
   if (allow.includes(lost)) return withCaveat(result, `${count}, which --allow ${lost} accepts`);
-  // The run itself has only listed this, as a trait of the system.
-  const isAboutNodes = behind.length > 0 || kind !== 'transactions';
-  if (isAboutNodes && !final.isMarked && !hasFaults(history))
-    return withCaveat(result, `${count}, in a run without faults`);
 
   const { caveat: _caveat, uncheckedWrites: _unchecked, lacks: _lacks, claim: _claim, ...rest } = result;
   const others = result.validity === 'invalid' ? [result.summary] : [];
@@ -105,10 +103,6 @@ function withFinalState(
     ...invalid(counterexample.sentence),
     counterexamples: [counterexample, ...(result.counterexamples ?? [])],
   };
-}
-
-function hasFaults(history: History): boolean {
-  return faultCalls(history).some(({ f }) => f !== 'phase' && !f.startsWith('await-'));
 }
 
 /** A node whose data a fault has damaged owes nothing. */

@@ -1,6 +1,7 @@
 // The nodes of a run that still served stale reads at its final timeout.
 
 import { type DataKind, finalReadsOf } from '../../../checkers/consistency/final-reads.ts';
+import { mayKeepWrites } from '../../../checkers/consistency/shared-writes.ts';
 import { finalStateOf } from '../../../checkers/consistency/stale-nodes.ts';
 import { guarantees } from '../../../checkers/guarantees.ts';
 import type { History } from '../../../checkers/history/history.ts';
@@ -20,7 +21,7 @@ export interface StaleReplica {
   readonly writes: number;
 }
 
-type Plan = Pick<JudgedPlan, 'workload' | 'checker' | 'lapCalls'>;
+type Plan = Pick<JudgedPlan, 'workload' | 'checker' | 'lapCalls' | 'allow'>;
 
 /** What the run's workload stores; undefined if its nodes are not checked, or may serve no stale read. */
 function kindWithStaleReads(plan: Plan): DataKind | undefined {
@@ -32,7 +33,7 @@ export function staleReplicasOf(history: History, plan: Plan): readonly StaleRep
   const kind = kindWithStaleReads(plan);
   if (kind === undefined) return [];
   const final = finalReadsOf(history);
-  if (final?.haveWaited !== true) return [];
+  if (final?.haveWaited !== true || mayKeepWrites(history, kind, plan.allow)) return [];
   const { writes, staleNodes } = finalStateOf(history, final, { kind });
   const countsLosses = kind === 'register' || ignoresLosses(plan);
   return staleNodes.flatMap(({ node, missing }) => {

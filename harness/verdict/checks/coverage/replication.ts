@@ -2,6 +2,7 @@
 // effect, and so does a file that the nodes share.
 
 import { goalKey } from '../../../../checkers/checklist.ts';
+import { readValues, sharesNoWrite } from '../../../../checkers/consistency/shared-writes.ts';
 import { sidesOf } from '../../../../checkers/faults/connectivity.ts';
 import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import { isOnChecklist } from '../../../../checkers/items.ts';
@@ -11,7 +12,6 @@ import { failoverGoal } from '../../names/goals.ts';
 import { nothingToSay, type Outcome } from '../../outcomes/outcome.ts';
 import { idleNodes } from '../../record/idle-nodes.ts';
 import type { JudgedRun } from '../../record/judged-run.ts';
-import { readValues, sharesNoWrite } from '../../record/shared-writes.ts';
 
 const commitRule: RaftRuleName = 'commit-without-majority';
 
@@ -43,7 +43,10 @@ function whyNotShown(run: JudgedRun): string | undefined {
   const [first, second] = plan.nodes.filter((node) => !idle.includes(node));
   if (first === undefined) return undefined;
   if (second === undefined) return `only ${first} ever served a client`;
-  return sharesNoWrite(run) ? 'no node ever returned what was written to another' : describeBypass(run);
+  const isPlain = plan.workload === 'register' || plan.workload === 'set';
+  return isPlain && sharesNoWrite(timeline.history)
+    ? 'no node ever returned what was written to another'
+    : describeBypass(run);
 }
 
 /** Looks for a value that crossed a partition while no message could. */

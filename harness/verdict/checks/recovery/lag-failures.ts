@@ -4,7 +4,6 @@ import { plural } from '../../../../checkers/plural.ts';
 import type { LaggingFollower } from '../../../facts/recorded-facts.ts';
 import { excuseOutage } from '../../excuses/excuses.ts';
 import type { JudgedRun } from '../../record/judged-run.ts';
-import { sharesNoWrite } from '../../record/shared-writes.ts';
 import { staleReplicasOf } from '../../record/stale-replicas.ts';
 import type { Failure } from './failure.ts';
 
@@ -25,8 +24,6 @@ export function owesIndex(node: string, run: JudgedRun): boolean {
 }
 
 function staleFailures(run: JudgedRun): readonly Failure[] {
-  // With `--allow stale`, a store may keep each write on the node that got it.
-  if (run.plan.allow?.includes('stale') && sharesNoWrite(run)) return [];
   const replicas = staleReplicasOf(run.timeline.history, run.plan);
   return replicas.map(({ node, missing, writes }, i) => ({
     node,

@@ -1,18 +1,19 @@
 // Matches the values that reads returned with the calls that may have written them.
 
-import type { History } from '../../../checkers/history/history.ts';
-import type { Op } from '../../../checkers/history/operation.ts';
-import type { Json } from '../../../checkers/json.ts';
-import type { JudgedRun } from './judged-run.ts';
+import type { History } from '../history/history.ts';
+import type { Op } from '../history/operation.ts';
+import type { Json } from '../json.ts';
+import { type DataKind, nodeAt } from './final-reads.ts';
 
-/** Their reads return what was written, as it was written. */
-const plainWorkloads: readonly unknown[] = ['register', 'set'];
+/** With `--allow stale`, a set may keep every element on the node that got it. If it passes any on, it must pass on all. */
+export function mayKeepWrites(history: History, kind: DataKind, allow: readonly string[] = []): boolean {
+  return kind === 'set' && allow.includes('stale') && sharesNoWrite(history);
+}
 
-/** False if the workload's results cannot show that. */
-export function sharesNoWrite({ plan, timeline: { history } }: JudgedRun): boolean {
-  if (!plainWorkloads.includes(plan.workload)) return false;
+/** For a register or a set, whose reads return what was written, as it was written. */
+export function sharesNoWrite(history: History): boolean {
   for (const { read, writes } of readValues(history))
-    if (writes.some(({ node }) => node !== read.node)) return false;
+    if (writes.some(({ index }) => nodeAt(history, index) !== nodeAt(history, read.index))) return false;
   return true;
 }
 
