@@ -199,6 +199,8 @@ it.each([
   ["await kill(['n1', 'n9']);", /:2: kill could not happen: there is no node 'n9'/],
   ["await pause('n1');\nawait start('n1');", /:3: start could not happen: .*it is paused/],
   ["await read(leader(), 'k');", /:2: read could not happen: .*add `await`/],
+  ["assert(read('n1', 'k'));", /:2: assert could not happen: it got a promise/],
+  ['assert(() => false);', /:2: assert could not happen: it got a function/],
   ["await write('n1', 'k1', 1);", /:2: write could not happen: the workload has used the key "k1"/],
   [
     "await kill(['n1', 'n2']);\nawait write(nodes, 'k', 1);",
@@ -207,7 +209,7 @@ it.each([
   ['await kill(nodes);\nawait leader();', /:3: leader was still waiting/],
   ['await new Promise(() => {});', /waiting for something other than a verb/],
 ])('is unknown after %j', async (steps, message) => {
-  const text = `export async function scenario({ nodes, kill, pause, start, leader, read, write }) {\n${steps}\n}`;
+  const text = `export async function scenario({ nodes, kill, pause, start, leader, read, write, assert }) {\n${steps}\n}`;
   const workload = file(`${crypto.randomUUID()}.mjs`, text);
   const { conclusion, reason } = await run(undefined, { workload, timeLimitMs: 8_000 });
   expect(conclusion).toBe('unknown');

@@ -65,6 +65,11 @@ export async function runScenario(stage: Stage, run: ScenarioRun): Promise<Scena
 
   /** It stops the scenario too, so that a `catch` or a race cannot hide it. */
   function assert(condition: unknown, message = 'the condition is false'): void {
+    const remedy = whyAlwaysTrue(condition);
+    if (remedy !== undefined) {
+      stopped.resolve(impossibleStep({ verb: 'assert', place: callerOf(assert) ?? run.name }, remedy));
+      throw new ImpossibleStep(remedy);
+    }
     if (condition) return;
     const error = new AssertionError({ message, stackStartFn: assert });
     stopped.resolve(thrownBy(run, error));
@@ -102,7 +107,12 @@ export async function runScenario(stage: Stage, run: ScenarioRun): Promise<Scena
   return { ...failure, steps };
 }
 
-function impossibleStep({ verb, place }: OpenStep, why: string): Failure {
+function whyAlwaysTrue(condition: unknown): string | undefined {
+  if (typeof condition === 'function') return 'it got a function; call it, or wait for it with `await until`';
+  return typeof Object(condition).then === 'function' ? 'it got a promise; add `await`' : undefined;
+}
+
+function impossibleStep({ verb, place }: Pick<OpenStep, 'verb' | 'place'>, why: string): Failure {
   return { kind: 'impossible', place, reason: `${verb} could not happen: ${why}` };
 }
 
