@@ -1,9 +1,9 @@
 // The clusters that a campaign takes from the tests of its system.
 
-import { minNodesOf } from '../../nemesis/registry.ts';
+import { fitsNodes } from '../../plan/faults/default-faults.ts';
 import { runningEnvironments } from '../../plan/settings/scopes.ts';
 import { type FuzzOptions, maxSize } from '../fuzz/fuzz-options.ts';
-import { faultOf, largeClusterSize, nodeCount } from '../fuzz/store/search-space.ts';
+import { largeClusterSize, nodeCount } from '../fuzz/store/search-space.ts';
 import type { GateTest } from './gate-config.ts';
 
 /** A test without `nodes`, or with too many, leaves the campaign its own sizes. */
@@ -20,7 +20,7 @@ export function nodesOfTests(
   const largest = Math.max(...sizes);
   // A store that is only tested alone may not replicate, so more nodes would convict it.
   if (largest === 1) return { sizes };
-  return own.nemesis?.some((entry) => !allowsFault(largest, entry)) ? {} : { sizes };
+  return own.nemesis?.some((entry) => !fitsNodes(entry, largest)) ? {} : { sizes };
 }
 
 function sizesOf({ nodes }: GateTest): readonly number[] {
@@ -30,9 +30,4 @@ function sizesOf({ nodes }: GateTest): readonly number[] {
 /** The nodes of a running cluster are hosts, which a campaign does not use. */
 function startsItsNodes({ environment }: GateTest): boolean {
   return [environment].flat().some((name = '') => !runningEnvironments.includes(name));
-}
-
-function allowsFault(size: number, entry: string): boolean {
-  const targets: readonly string[] = entry.match(/\bn\d+\b/g) ?? [];
-  return minNodesOf(faultOf(entry)) <= size && targets.every((name) => Number(name.slice(1)) <= size);
 }

@@ -62,7 +62,7 @@ describe('invalid arguments print one line, exit with 254 and change no files', 
     [['test', 'register', '--rate'], '--rate: its value is missing'],
     [['test', 'register', '--rate', 'fast'], '--rate: not a number'],
     [
-      ['test', 'register', '--nodes', '1'],
+      ['test', 'register', '--nodes', '1', '--nemesis', 'partition,pause,kill'],
       'partition needs at least two nodes, but there is only one; try --nemesis pause,kill',
     ],
     [['test', 'registre'], "did you mean 'register'?"],
