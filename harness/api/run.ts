@@ -126,6 +126,8 @@ export interface HarnessProblem {
   readonly impossibleFault?: string;
   /** The node's process ran, but exited or hung before it served, so the store may be at fault. */
   readonly isFailedStart?: true;
+  /** The adapter is at fault, so another attempt would fail in the same way. */
+  readonly isUsageError?: true;
 }
 
 export interface StageTiming {

@@ -13,14 +13,19 @@ export function meantWord(word: string, words: readonly string[]): string | unde
     return counterparts.find((name) => words.includes(name));
   const typed = word.toLowerCase();
   const dashes = typed.startsWith('--') ? 2 : 0;
-  // Typos seldom hit the first letter.
-  const sameInitial = words.filter((name) => name[dashes]?.toLowerCase() === typed[dashes]);
-  const maxEdits = (length: number): number => (length - dashes >= minLengthForTwoEdits ? 2 : 1);
   // Unrelated flags begin with common words, as --stop-keys does, so only most of a flag stands for it.
   const abbreviated = words.filter(
     (name) => dashes === 0 || 2 * (typed.length - dashes) > name.length - dashes,
   );
-  return nearestSpelling(typed, sameInitial, maxEdits) ?? completeWord(typed, abbreviated);
+  return misspelledWord(word, words, dashes) ?? completeWord(typed, abbreviated);
+}
+
+/** The word of which `word` is a typo, or another capitalization. All begin with `dashes` dashes. */
+export function misspelledWord(word: string, words: readonly string[], dashes = 0): string | undefined {
+  const typed = word.toLowerCase();
+  // Typos seldom hit the first letter.
+  const sameInitial = words.filter((name) => name[dashes]?.toLowerCase() === typed[dashes]);
+  return nearestSpelling(typed, sameInitial, (length) => (length - dashes >= minLengthForTwoEdits ? 2 : 1));
 }
 
 /** A generous match, ignoring case: a third of the letters may differ, or `word` may be an abbreviation. */

@@ -1,7 +1,7 @@
 // Validates what an adapter's `status` returns.
 
 import { UsageError } from '../../../harness/core/errors.ts';
-import { allowedInstead } from '../../../harness/core/nearest-word.ts';
+import { misspelledWord } from '../../../harness/core/nearest-word.ts';
 import type { NodeStatus } from '../../../harness/core/system.ts';
 import { describeResult } from '../clients/call-results.ts';
 
@@ -16,7 +16,12 @@ export function parseStatus(result: unknown): Reported {
     throw new UsageError(
       `status must return an object such as { term: 2, role: 'leader' }; it returned ${describeResult(result)}`,
     );
-  const entries = Object.entries(result).filter(([, value]) => value !== undefined && value !== null);
+  refuseMisspelling(Object.keys(result));
+  const given = Object.entries(result).filter(([, value]) => value !== undefined && value !== null);
+  const entries = given.filter(([name]) => fields.includes(name));
+  // A server that is starting may answer with an error, so this costs only the sample.
+  if (entries.length === 0 && given.length > 0)
+    throw new Error(`it returned ${describeResult(result)}, which has none of ${fields.join(', ')}`);
   const status: Reported = Object.fromEntries(
     entries.map(([name, value]) => [
       name,
@@ -32,9 +37,17 @@ export function parseStatus(result: unknown): Reported {
   return { ...status, hashAt: String(hashAt) };
 }
 
+/** An adapter may pass on its server's reply with further fields, but a misspelled one would leave an invariant unchecked. */
+function refuseMisspelling(names: readonly string[]): void {
+  const absent = fields.filter((field) => !names.includes(field));
+  for (const name of names) {
+    const meant = fields.includes(name) ? undefined : misspelledWord(name, absent);
+    if (meant !== undefined)
+      throw new UsageError(`status returned the unknown field '${name}'; did you mean '${meant}'?`);
+  }
+}
+
 function parseField(name: string, value: unknown): string | number {
-  if (!fields.includes(name))
-    throw new UsageError(`status returned the unknown field '${name}'; ${allowedInstead(name, fields)}`);
   const isScalar = typeof value === 'string' || typeof value === 'number' || typeof value === 'bigint';
   const isNumber = numberFields.includes(name);
   if (isScalar && !isNumber && (name !== 'role' || typeof value === 'string')) return String(value);

@@ -99,7 +99,9 @@ export function attemptOf(resultsJson: string, folder: string, ms: number): Atte
   const { firstFailover, extent } = results;
   // In virtual time, it costs only its share of the run.
   const failoverMs = firstFailover && Math.round(Math.min(firstFailover.ms, firstFailover.share * ms));
-  return { ...outcome, ms, folder, ...defined({ availability, recoveryMs, failoverMs, extent }) };
+  const mistake = (problems as TestRun['problems']).find(({ isUsageError }) => isUsageError);
+  const usageError = mayBeReplaced(outcome) ? mistake?.message : undefined;
+  return { ...outcome, ms, folder, ...defined({ usageError, availability, recoveryMs, failoverMs, extent }) };
 }
 
 /** The name and ID of the image that a run's nodes ran, and of the one on which it was built. */

@@ -66,6 +66,16 @@ describe("a user's store", { timeout: 400_000 }, () => {
     expect(exitCode).toBe(exitCodes.violation);
   });
 
+  it('whose status has a misspelled field ends a gate at its first sample, without a retry', async () => {
+    await writeFile(join(place.path, 'store.mjs'), storeText({ more: 'status: () => ({ trem: 1 }),' }));
+    const flags = '--system ./store.mjs --nodes 1 --nemesis none --time-limit 1h --json';
+    const { exitCode, stdout } = await place.start('gate', 'register', ...flags.split(' '), ...patient);
+    expect(Object.values(JSON.parse(stdout).results)).toMatchObject([
+      { attempts: [{ usageError: expect.stringContaining("did you mean 'term'?") }] },
+    ]);
+    expect(exitCode).toBe(exitCodes.harnessFailure);
+  });
+
   it('with an uncaught error in its client code is still checked, with one note', async () => {
     const { exitCode, stdout } = await run(
       storeText({

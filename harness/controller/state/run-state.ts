@@ -207,6 +207,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...(log.length === 0 ? {} : { log: maskTexts(log) }),
       ...(error instanceof ImpossibleFaultError && { impossibleFault: error.fault }),
       ...(error instanceof FailedStartError && { isFailedStart: true }),
+      ...(error instanceof UsageError && { isUsageError: true }),
     });
     // A failed start ends the run, and its verdict quotes the message.
     if (stage !== 'system up' && stage !== 'environment up') this.observer.note?.(`${stage}: ${message}`);

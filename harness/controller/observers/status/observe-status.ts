@@ -35,7 +35,10 @@ export function observeStatus({ plan, environment, state }: RunningTest, timer: 
           append(line);
           for (const listener of listeners) listener(line);
         },
-        onAdapterError: report,
+        onAdapterError(error) {
+          report(error);
+          state.end.forProblem();
+        },
       });
     },
     observe: (op) => sampler?.observe(op),
