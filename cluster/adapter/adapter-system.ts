@@ -23,6 +23,7 @@ import { followingClient } from './clients/follow-leader.ts';
 import { untilAborted } from './clients/fresh-signal.ts';
 import { callsOf } from './clients/store-calls.ts';
 import { localhostPortsOf } from './nodes/localhost-ports.ts';
+import { restartsAfter } from './nodes/restart-policy.ts';
 import { storeAdministration } from './nodes/store-administration.ts';
 import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
@@ -141,6 +142,8 @@ function programsOf<Connection>(cluster: StoreCluster<Connection>): NonNullable<
 
 function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): Partial<RoleSystem> {
   return {
+    restartsAfter: (exit) => restartsAfter(exit, store.restart),
+    listsOutage: (text) => isListedInLog(text, (store as ErrorLists).outageErrors),
     ...(store.dataFiles && { dataFiles: store.dataFiles }),
     ...(store.syncsLater && { syncsLater: true }),
     ...(store.leaderless && { leaderless: true }),
@@ -171,7 +174,6 @@ function withActions<Connection>(system: RoleSystem, parts: ActionSystem<Connect
   return {
     ...system,
     adapterSteps: steps,
-    listsOutage: (text) => isListedInLog(text, (parts.adapter as ErrorLists).outageErrors),
     objects: { ...system.objects, [actions]: steps.map(({ name }) => name) },
     openClient: opener(system.openClient.bind(system), false),
     // A failed action may leave its transaction open, unless the adapter rolls back.

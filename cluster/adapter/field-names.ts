@@ -17,7 +17,6 @@ export const roleFields: readonly string[] = [
   'dependsOn',
   'oneShot',
   'standIn',
-  'restart',
   ...storeFields.filter((field) => !topLevelFields.includes(field)),
 ];
 

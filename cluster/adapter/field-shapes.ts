@@ -4,6 +4,7 @@
 import type { ActionFields } from '../../harness/api/adapter-actions.ts';
 import { valueBytesRange } from '../../harness/facts/large-values/large-keys.ts';
 import type { Store } from './adapter.ts';
+import { restartPolicies } from './nodes/restart-policy.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -85,6 +86,10 @@ export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
   protoFiles: strings('proto/raft.proto'),
   availableWithMajority: aBoolean,
   strictCas: aBoolean,
+  restart: {
+    expected: `one of ${restartPolicies.join(', ')}`,
+    matches: (value) => restartPolicies.some((policy) => policy === value),
+  },
   usualFaults: strings('kill:all'),
   neverLogged: {
     expected: "a list of strings and regular expressions, such as ['panic:', /assertion .* failed/]",

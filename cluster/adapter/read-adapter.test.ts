@@ -1,9 +1,11 @@
 import { inspect } from 'node:util';
 import { describe, expect, it, vi } from 'vitest';
 import type { Node } from '../../harness/core/environment.ts';
+import type { System } from '../../harness/core/system.ts';
 import { version } from '../../harness/core/version.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { fieldShapes } from './field-shapes.ts';
+import { layOut } from './roles/layout.ts';
 import { storeSystem } from './store-system.ts';
 
 const nothing = (): void => {};
@@ -147,5 +149,28 @@ describe('an adapter', () => {
       '{ size: 2 }',
       { size: 2 },
     ]);
+  });
+});
+
+describe('the field restart', () => {
+  const restartsAfter = (fields: object) => {
+    const system = load(fields);
+    return [0, 1].map((code) => system.restartsAfter?.({ node: 'n1', code, signal: null, lastWords: '' }));
+  };
+
+  it('is the policy of a plain adapter, whose outageErrors need no actions', () => {
+    expect(restartsAfter({})).toEqual([false, false]);
+    expect(restartsAfter({ restart: 'on-failure' })).toEqual([false, true]);
+    expect(restartsAfter({ restart: 'always' })).toEqual([true, true]);
+    expect((load({ outageErrors: ['no quorum'] }) as System).listsOutage('exit: no quorum')).toBe(true);
+  });
+
+  it('is the default of the roles', () => {
+    const layouts = layOut({ ...plain, ...withRole({ restart: 'no' }), restart: 'always' }, undefined);
+    expect(layouts.map(({ restart }) => restart)).toEqual(['no', 'always']);
+  });
+
+  it.each([{ restart: true }, withRole({ restart: 'often' })])('is refused in %j', (fields) => {
+    expect(() => load(fields)).toThrow('an invalid restart; expected one of no, always');
   });
 });

@@ -27,8 +27,6 @@ export const systemFields = [
   'objects',
 ] as const satisfies readonly (keyof Store)[];
 
-export const restartPolicies = ['no', 'always', 'unless-stopped', 'on-failure'] as const;
-
 /** A group of identical nodes. Its fields replace the adapter's. */
 export interface StoreRole extends Partial<Omit<Store, (typeof systemFields)[number] | 'ports'>> {
   /** The number of nodes. One is named `db`, and several `app-1`, `app-2` and so on. Default: 1. */
@@ -43,8 +41,6 @@ export interface StoreRole extends Partial<Omit<Store, (typeof systemFields)[num
   readonly oneShot?: boolean;
   /** Set if the nodes stand in for an outside service, such as a mail catcher. Faults then hit only their links. */
   readonly standIn?: boolean;
-  /** When a node that exits is started again, as in a Compose file. Default: the service's policy, or `no`. */
-  readonly restart?: (typeof restartPolicies)[number];
 }
 
 /** An adapter for a whole system, such as application servers with their database. */

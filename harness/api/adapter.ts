@@ -156,6 +156,8 @@ export interface Store<Connection = StoreNode> {
   readonly leaderless?: boolean;
   /** Set if no node ever takes over from the primary, so that tests do not wait for a failover. `raft: true` overrides it. */
   readonly fixedPrimary?: boolean;
+  /** When a node that exits is started again, as in a Compose file. Default: a Compose service's policy, or `no`. */
+  readonly restart?: 'no' | 'always' | 'unless-stopped' | 'on-failure';
   /** The default faults, in `--nemesis` syntax: `['partition', 'kill:all', 'kill:leader']`. */
   readonly usualFaults?: readonly string[];
   /** Patterns that must never appear in a node's log, such as `/panic|assertion failed|DATA RACE/`. A match is a violation. */

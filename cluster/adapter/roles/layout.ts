@@ -48,7 +48,7 @@ export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): 
     return (!isReplica || hasJobName(name)) && mayBeJob(service, services ?? []);
   };
   const laidOut = nodes.map((node): NodeLayout => {
-    const { ports = [], dependsOn = [], restart = node.service?.restart ?? 'no' } = roles[node.role] ?? {};
+    const { ports = [], dependsOn = [], restart = adapter.restart } = roles[node.role] ?? {};
     const ofRoles = dependsOn.flatMap((role) =>
       named(role, nodes, `has an invalid dependsOn in the role ${node.role}`),
     );
@@ -62,8 +62,8 @@ export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): 
       servesClients: clientPorts.has(node.name),
       isOneShot: isOneShot(node),
       mayComplete: isOneShot(node) || looksLikeJob(node),
-      restart,
-      maxRestarts: roles[node.role]?.restart === undefined ? node.service?.maxRestarts : undefined,
+      restart: restart ?? node.service?.restart ?? 'no',
+      maxRestarts: restart === undefined ? node.service?.maxRestarts : undefined,
       waitsFor: new Map<string, Wait>([
         ...ofServices,
         ...ofRoles.map((other) => [other.name, isOneShot(other) ? 'completed' : 'ready'] as const),

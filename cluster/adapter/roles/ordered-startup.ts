@@ -5,6 +5,7 @@ import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
 import type { Health, System } from '../../../harness/core/system.ts';
 import { realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
+import { restartsAfter } from '../nodes/restart-policy.ts';
 import { awaitListening, checkClientPort } from '../startup/await-listening.ts';
 import { awaitHealthy, checkOnce, healthCommand, runInContainer } from './health-check.ts';
 import { hasJobName } from './jobs.ts';
@@ -158,9 +159,8 @@ export class OrderedStartup {
     if (progress !== undefined) progress.state = 'completed';
   }
 
-  restartsAfter({ node, code }: UnexpectedExit): boolean {
-    const policy = this.#progress.get(node)?.layout.restart ?? 'no';
-    return policy === 'on-failure' ? code !== 0 : policy !== 'no';
+  restartsAfter(exit: UnexpectedExit): boolean {
+    return restartsAfter(exit, this.#progress.get(exit.node)?.layout.restart);
   }
 
   /** Throws EnvironmentError, for the awaited node, when the signal aborts. */

@@ -4,7 +4,6 @@ import type { StoreWithRoles } from '../../../harness/api/adapter-roles.ts';
 import type { Store } from '../adapter.ts';
 
 export {
-  restartPolicies,
   type StoreRole,
   type StoreWithRoles,
   systemFields,

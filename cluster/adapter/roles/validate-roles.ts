@@ -1,7 +1,7 @@
 // Validates the fields `roles`, `compose` and `clients`. Each role's other fields are validated like any adapter's.
 
 import { ifOwnAdvice, ownAdvice } from '../own-advice.ts';
-import { hasRoles, restartPolicies, type StoreWithRoles } from './role-fields.ts';
+import { hasRoles, type StoreWithRoles } from './role-fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -41,15 +41,13 @@ function findRoleError(name: string, role: unknown, adapter: StoreWithRoles): st
   const misplaced = (hasCompose ? startFields : ['services']).find((field) => role[field] !== undefined);
   if (misplaced !== undefined)
     return `with ${misplaced}, which ${hasCompose ? 'the Compose file decides' : 'needs compose'}`;
-  const { count = 1, ports = [], restart = 'no' } = role;
+  const { count = 1, ports = [] } = role;
   if (!Number.isInteger(count) || Number(count) < 1 || Number(count) > maxCount)
     return `with an invalid count; expected 1 to ${maxCount}`;
   const flag = ['oneShot', 'standIn'].find(
     (field) => role[field] !== undefined && typeof role[field] !== 'boolean',
   );
   if (flag !== undefined) return `with an invalid ${flag}; expected true or false`;
-  if (!restartPolicies.some((policy) => policy === restart))
-    return `with an invalid restart; expected one of ${restartPolicies.join(', ')}`;
   const list = ['services', 'dependsOn'].find(
     (field) => role[field] !== undefined && !isStrings(role[field]),
   );
