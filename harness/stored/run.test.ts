@@ -100,3 +100,12 @@ it('lists the followers that were not seen, unless only a full recording hid the
 it.each([null, 3, [], { format: 2, unexpectedExits: [] }])('leaves %j to the schema', (stored) => {
   expect(migrateRun(stored, results)).toStrictEqual(stored);
 });
+
+it.each([
+  ['valid', true],
+  ['violation', undefined],
+])('a run that was %s keeps the excuse of an exit that named no outage: %s', (conclusion, isListed) => {
+  const verdict = { conclusion, excused: [{ excuse: 'service-down' }] };
+  const run = migrateRun({ format: 2, exits: [{ lastWords: 'bye' }], verdict }) as { exits: object[] };
+  expect(run.exits).toEqual([{ lastWords: 'bye', hasListedOutage: isListed }]);
+});

@@ -14,6 +14,7 @@ export function isOldRun(stored: unknown): boolean {
 export function migrateRun(stored: unknown, results?: unknown): unknown {
   return ifObject(inFormat2(stored, results), (run) =>
     update(migrateFollowers(run), {
+      exits: (exits) => (passedWithOutage(run) ? eachObject(exits, withListedOutage) : exits),
       verdict: withMigratedItems,
       notes: withoutGapNotes,
       control: (control) => ifObject(control, migrateControl),
@@ -68,6 +69,18 @@ function migrateFollowers(run: Members): Members {
       ...silent.map(({ node }) => ({ node, source: 'messages' })),
     ],
   };
+}
+
+/** Up to 0.11.0, a node that gave up during an outage was excused whatever it said, so its adapter had no need to list its error. */
+function passedWithOutage({ verdict }: Members): boolean {
+  const { conclusion, excused } = membersOf(verdict);
+  return (
+    conclusion === 'valid' && elementsOf(excused).some((each) => membersOf(each)['excuse'] === 'service-down')
+  );
+}
+
+function withListedOutage(exit: Members): Members {
+  return { ...exit, hasListedOutage: true };
 }
 
 /** Up to 0.10.0, only the failures were kept of what a control run showed after a crash. */

@@ -29,13 +29,13 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
       'may exit until a slow database is back',
       'kill:db',
       { dbFirst: '$isNew || sleep 14', workerLast: 'sleep 3; exit 1' },
-      /^VALID[^]*worker exited with code 1.* \(\d+ times\)\. Excused because it gave up during kill on db/,
+      /^VALID[^]*worker exited with code 1.* \(\d+ times\)\. Excused because it gave up after kill on db/,
     ],
     [
       'may exit when their database crashes',
       'none',
       { dbFirst: '{ (sleep 3; kill -ABRT $$) & }' },
-      /^INVALID: db crashed[^]*worker exited .* during an exit on db/,
+      /^INVALID: db crashed[^]*worker exited .* after an exit on db/,
     ],
     [
       'are healed after their dependencies',

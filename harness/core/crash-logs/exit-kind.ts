@@ -5,9 +5,9 @@ import type { UnexpectedExit } from '../environment.ts';
 import { isOutageText } from '../outage-errors.ts';
 import { findCrashReport } from './crash-report.ts';
 import { exceptionOf } from './crash-site.ts';
-import type { FatalException } from './fatal-exception.ts';
+import { causeLine, type FatalException, frameLine, isFarewell } from './fatal-exception.ts';
 import type { ParsedException } from './logged-exceptions.ts';
-import { excerptParts, significantLines } from './process-log.ts';
+import { excerptParts, reportsError, significantLines } from './process-log.ts';
 
 /**
  * `bug`: a memory fault or a programming error. `abort`: a failed assertion, a panic or another signal. `outage`: an uncaught error
@@ -19,8 +19,14 @@ type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords' | 'hasListedOut
 
 const faultSignals = ['SIGSEGV', 'SIGBUS', 'SIGILL', 'SIGFPE', 'SIGSYS'];
 const stopSignals = ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP'];
-/** A process may log a few more lines after the error at which it gives up. */
-const maxReasonLines = 5;
+const service = '(?:database|db|broker|primary|server|service|backend|upstream)';
+/** How a program says in its own words what a library's outage error says. */
+const lostService = new RegExp(
+  String.raw`\blost (?:the |its )?${service}\b(?! \w)|\b${service} (?:is )?(?:down|gone|unreachable|unavailable)\b`,
+  'i',
+);
+/** A line that gives no reason of its own. */
+const givingUp = /\bgiving up\b[^:]*$/i;
 
 export const programmingError = new RegExp(
   [
@@ -74,16 +80,24 @@ export function mayBeRequested(exit: Exit): boolean {
   return (isPlainStop(exit) || isStatusUnknown) && fatalErrorOf(exit).text === '';
 }
 
-/** Its fatal error with any cause, or else the end of its log. */
+/** Its fatal error with any cause, or else its last message before it shut down. It survived the errors before that. */
 export function reasonOf(exit: Exit): string {
   const { text, cause = '' } = fatalErrorOf(exit);
   if (text !== '') return `${text}\n${cause}`;
-  return significantLines(excerptParts(exit.lastWords).end).slice(-maxReasonLines).join('\n');
+  const messages = significantLines(excerptParts(exit.lastWords).end)
+    .join('\n')
+    .split(/\n(?=\S)/);
+  const last = messages.findLastIndex((message) => !isFarewell(message) && !givingUp.test(message));
+  const message = messages[last] ?? '';
+  // "Connection closed" is the reason, unless it only follows an error.
+  return reportsError(message) ? message : messages.slice(Math.max(0, last)).join('\n');
 }
 
 /** Whether the process says that a service was out of reach. */
 export function blamesOutage(exit: Exit): boolean {
-  return exitKind(exit) === 'outage' || exit.hasListedOutage === true || isOutageText(reasonOf(exit));
+  const reason = reasonOf(exit);
+  const saysSo = isOutageText(reason) || lostService.test(reason);
+  return saysSo || exitKind(exit) === 'outage' || exit.hasListedOutage === true;
 }
 
 /** Whether a process that was told to stop did just that. */
@@ -156,8 +170,13 @@ export function textOf(
   { runtime, start, message }: ParsedException,
   lines: readonly string[],
 ): Pick<FatalError, 'text' | 'cause'> {
-  if (runtime !== 'python')
-    return { text: [message, ...lines.slice(start).filter((line) => tellingLine.test(line))].join('\n') };
+  if (runtime !== 'python') {
+    const lastFrame = lines.findLastIndex((line) => frameLine.test(line));
+    const isOfShutdown = (line: string, i: number): boolean =>
+      i > lastFrame && /^\S/.test(line) && !causeLine.test(line) && isFarewell(line);
+    const own = lines.filter((line, i) => i >= start && tellingLine.test(line) && !isOfShutdown(line, i));
+    return { text: [message, ...own].join('\n') };
+  }
   const [link = '', cause] = lines
     .slice(0, start)
     .filter((line) => /^\S/.test(line))

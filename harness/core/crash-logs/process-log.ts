@@ -112,6 +112,10 @@ const errorPatterns = [
   /\b(?:error|cannot|can't|can not|could not|couldn't|unable to|failed|failure|denied|refused|no such|not found|not permitted|not allowed|invalid|unknown|unrecogni[sz]ed|unexpected|illegal|missing|required|usage)\b/i,
 ];
 
+export function reportsError(line: string): boolean {
+  return errorPatterns.some((pattern) => pattern.test(line));
+}
+
 /** The reason in a crash report or a fatal exception, else the first line that reports an error, else the last line with text. */
 export function errorLine(log: string): string {
   const report = findCrashReport(log.split('\n'));

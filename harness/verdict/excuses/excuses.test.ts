@@ -85,7 +85,7 @@ describe('a supervised process', () => {
       'service-down',
       'service-down',
       'service-down',
-      'idle-connection',
+      'service-down',
       'crash',
     ]);
   });
@@ -98,7 +98,27 @@ describe('a supervised process', () => {
     });
     expect(
       rulings(killed('db', 10, 20), [exitAt(90, { lastWords: 'giving up', hasListedOutage: true })]),
-    ).toEqual(['idle-connection']);
+    ).toEqual(['service-down']);
+  });
+
+  const stack = '\n    at run (/srv/worker.js:4:9)\n';
+  it.each([
+    ['connect ECONNREFUSED 10.0.0.2:5432\nworker stopped', 'service-down'],
+    ['connect ECONNREFUSED 10.0.0.2:5432\ngiving up after 5 attempts', 'service-down'],
+    ['error: connection refused\n\tIs the server running?', 'service-down'],
+    ['ready\nconnection closed', 'service-down'],
+    [`Error: read ECONNRESET${stack}worker stopped`, 'service-down'],
+    ['lost the database', 'service-down'],
+    ['broker is unreachable', 'service-down'],
+    ['lost the database file', 'unexplained-exit'],
+    ['', 'unexplained-exit'],
+    ['invalid job 17\nworker stopped', 'unexplained-exit'],
+    ['invalid job 17\nconnection closed', 'unexplained-exit'],
+    ['connect ECONNREFUSED, retrying\njob 17 has no owner\nworker stopped', 'unexplained-exit'],
+    [`Error: job 17 has no owner${stack}connection closed`, 'unexplained-exit'],
+  ])('that ends with %j during an outage, beside an exit that shows it: %s', (lastWords, ruling) => {
+    const exits = [exitAt(2, { lastWords: 'read ECONNRESET\nworker stopped' }), exitAt(3, { lastWords })];
+    expect(rulings(killed('db', 1), exits)).toEqual(['service-down', ruling]);
   });
 
   it('may give up for as long as its service is seen to be down', () => {
@@ -106,7 +126,7 @@ describe('a supervised process', () => {
     expect(rulings(killed('db', 10, 20), exits)).toEqual([
       'service-down',
       'service-down',
-      'idle-connection',
+      'service-down',
       'crash',
     ]);
   });
@@ -136,12 +156,7 @@ describe('a supervised process', () => {
     const exits = [60, 90, 120, 150].map((seconds, i) =>
       exitAt(seconds, i % 2 === 0 ? { uses: ['db', 'cache'] } : { node: 'cache', uses: ['db', 'app'] }),
     );
-    expect(rulings(killed('db', 10, 20), exits)).toEqual([
-      'idle-connection',
-      'idle-connection',
-      'crash',
-      'crash',
-    ]);
+    expect(rulings(killed('db', 10, 20), exits)).toEqual(['service-down', 'service-down', 'crash', 'crash']);
   });
 
   it('may give up when its service has crashed', () => {

@@ -11,13 +11,7 @@ import {
 import { failingDiskFaults } from '../../facts/disk-faults.ts';
 import type { RecordedExit } from '../../facts/recorded-facts.ts';
 import { type Excuse, has } from './excuse.ts';
-import {
-  currentOutage,
-  graceSeconds,
-  outagesBefore,
-  outageText,
-  unnoticedOutage,
-} from './service-outages.ts';
+import { currentOutage, graceSeconds, outagesBefore, outageText, possibleCause } from './service-outages.ts';
 
 const restarted = 'and its restart policy started it again';
 const hasRestartPolicy = ({ isSupervised, restartedBy }: RecordedExit): boolean =>
@@ -132,30 +126,16 @@ export const exitExcuses = [
     id: 'service-down',
     level: 'detail',
     text: {
-      what: 'Giving up',
+      what: 'Giving up with an outage error',
       nodes:
         'A node with a restart policy, if a fault or an exit hit a service that it uses, or the link to ' +
         'it, or if a fault paused it, slowed it or changed its clock',
-      howLong: `Until ${graceSeconds} s after that service is back`,
-      why: 'Crash-only software leaves retries to its supervisor.',
+      howLong: `Until ${graceSeconds} s after that service is back, and once more at any later time`,
+      why: 'Crash-only software leaves retries to its supervisor, and an idle connection fails only when it is next used.',
     },
     exit(exit, run) {
-      const outage = isRetried(exit) && currentOutage(exit, outagesBefore(exit, run));
-      return outage && `it gave up during ${outageText(outage)}, ${restarted}`;
-    },
-  },
-  {
-    id: 'idle-connection',
-    level: 'detail',
-    text: {
-      what: 'Giving up once more, with an outage error',
-      nodes: 'The same nodes',
-      howLong: 'At any later time',
-      why: 'An idle connection fails only when it is next used.',
-    },
-    exit(exit, run) {
-      const outage = isRetried(exit) && blamesOutage(exit) && unnoticedOutage(exit, run);
-      return outage && `it only then noticed ${outageText(outage)}, ${restarted}`;
+      const outage = isRetried(exit) && blamesOutage(exit) && possibleCause(exit, run);
+      return outage && `it gave up after ${outageText(outage)}, ${restarted}`;
     },
   },
   {
@@ -225,7 +205,7 @@ export const exitExcuses = [
     level: 'detail',
     effect: 'stall',
     text: {
-      what: 'What `idle-connection` or `orchestrator` would excuse',
+      what: 'What `service-down` or `orchestrator` would excuse',
       nodes: 'The same nodes',
       howLong: 'If its log ends without an outage error, or no fault was active',
       why: 'It may have crashed, or may have had a reason to stop.',
@@ -233,10 +213,10 @@ export const exitExcuses = [
     exit(exit, run) {
       if (mayBeStoppedByOthers(exit))
         return 'other tooling may have stopped it; look at its events, such as a failed probe or a memory limit';
-      const outage = isRetried(exit) && unnoticedOutage(exit, run);
+      const outage = isRetried(exit) && possibleCause(exit, run);
       return (
         outage &&
-        `it may only then have noticed ${outageText(outage)}; if its last line says so, add that to outageErrors`
+        `it may have given up after ${outageText(outage)}; if its error says so, add that to outageErrors`
       );
     },
   },

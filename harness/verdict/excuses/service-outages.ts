@@ -35,10 +35,11 @@ export function currentOutage(exit: RecordedExit, outages: readonly Disruption[]
   return outages.findLast(({ to }) => (exit.at ?? 0) <= to);
 }
 
-/** An outage since whose end the node had not exited. */
-export function unnoticedOutage(exit: RecordedExit, run: Run): Disruption | undefined {
+/** An outage that lasts, or since whose end the node had not exited. */
+export function possibleCause(exit: RecordedExit, run: Run): Disruption | undefined {
   const previous = run.exits.slice(0, run.exits.indexOf(exit)).findLast(({ node }) => node === exit.node);
-  return outagesBefore(exit, run).findLast(({ to }) => (previous?.at ?? -Infinity) <= to);
+  const outages = outagesBefore(exit, run);
+  return currentOutage(exit, outages) ?? outages.findLast(({ to }) => (previous?.at ?? -Infinity) <= to);
 }
 
 /** Such as `kill on db`. */

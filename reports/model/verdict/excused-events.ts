@@ -19,7 +19,7 @@ export interface ListedEvent extends ExcusedEvent {
 
 export const excusedTitle = 'Excused';
 
-/** Such as `app exited with code 1: lost the database (3 times). Excused because it gave up during kill on db.` */
+/** Such as `app exited with code 1: lost the database (3 times). Excused because it gave up after kill on db.` */
 export function excusedLine(event: ExcusedEvent): string {
   const { sentence, reason } = event;
   const times = event.excuse === staleTerm ? '' : ` (${timesText(event)})`;

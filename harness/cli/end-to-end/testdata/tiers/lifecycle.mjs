@@ -13,7 +13,7 @@ export const lifecycle = ({ dbFirst = ':', workerLast = 'exit 1', spareFirst, re
     worker: {
       dependsOn: ['db'],
       restart,
-      start: (node) => shell(node, `read </dev/tcp/${node.roles.db[0].client.replace(':', '/')}; ${workerLast}`),
+      start: (node) => shell(node, `read </dev/tcp/${node.roles.db[0].client.replace(':', '/')} || echo connection lost; ${workerLast}`),
     },
     spare: {
       start: (node) =>
