@@ -1,7 +1,6 @@
 // What a run keeps of its nodes' logs.
 
 import { stableLine } from '../core/crash-logs/crash-site.ts';
-import type { Command } from '../core/environment.ts';
 
 /** What a node had logged when a fault gave it a reason to panic. */
 export interface LogMark {
@@ -29,22 +28,9 @@ export function lineLimit(): (line: string) => boolean {
   };
 }
 
-/** The forbidden lines of a log, as a {@link LogMark} holds them. */
-export function matchingLines(log: string, patterns: readonly RegExp[]): readonly string[] {
-  const lines = log.split(/\r\n?|\n/).filter((line) => matchesAny(line, patterns));
-  return lines.filter(lineLimit()).map((line) => line.slice(0, maxLineLength));
-}
-
 /** Uses search(), because test() on a global pattern would resume after its last match. */
 export function matchesAny(line: string, patterns: readonly RegExp[]): boolean {
   return patterns.some((pattern) => line.search(pattern) !== -1);
-}
-
-/** Larger logs are truncated to their tail, which matters most. */
-const maxBytes = 16 * 2 ** 20;
-
-export function tailOfLog(file: string): Command {
-  return { argv: ['tail', '-c', String(maxBytes), file] };
 }
 
 /** Beside a node's log, with the times at which that grew. */

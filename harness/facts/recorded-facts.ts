@@ -73,6 +73,13 @@ export interface ForbiddenLine {
   readonly context: readonly string[];
 }
 
+export interface UnreadLog {
+  readonly node: string;
+  /** Its path on the node. */
+  readonly file: string;
+  readonly reason: string;
+}
+
 /** A rule that the run broke outside its history: one that only the built-in simulator can check, or that of the first write. */
 export interface BrokenCheck {
   readonly check: string;
@@ -122,6 +129,8 @@ export interface RecordedFacts {
   readonly forbiddenLines?: readonly ForbiddenLine[];
   /** How many lines were searched for them. */
   readonly searchedLogLines?: number;
+  /** The log files that could not be searched. */
+  readonly unreadLogs?: readonly UnreadLog[];
   /** The forbidden lines that a node logged once a disk fault had reached it. */
   readonly linesAfterDiskFaults?: readonly ForbiddenLine[];
   /** Absent if the run ended early, and in the register's fuzz trials. */
@@ -159,4 +168,6 @@ export type JudgedPlan = Pick<PlanSummary, 'nodes' | 'faults' | 'environment'> &
 
 export interface CountedException extends LoggedException {
   readonly count: number;
+  /** It still occurred once the store had served a call after the last fault or heal. */
+  readonly outlastsFaults?: boolean;
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { History } from '../../checkers/history/history.ts';
-import { matchingLines } from '../facts/node-logs.ts';
+import { lineLimit } from '../facts/node-logs.ts';
 import { checkLogs } from '../verdict/checks/crashes/logs.ts';
 import { sorted } from '../verdict/outcomes/outcome.fixture.ts';
 import { judgedRun } from '../verdict/record/judged-run.ts';
@@ -45,6 +45,18 @@ it('finds lines that must never be logged, with the lines around them', async ()
 
 it('a flood of one line does not crowd out another', () => {
   const flood = Array.from({ length: 1_000 }, (_, i) => `ERROR no metrics for request ${i}`);
-  const kept = matchingLines([...flood, 'ERROR bad checksum', ...flood].join('\n'), [/^ERROR/]);
+  const kept = [...flood, 'ERROR bad checksum', ...flood].filter(lineLimit());
   expect(kept).toEqual([...flood.slice(0, 20), 'ERROR bad checksum']);
+});
+
+it('a log that could not be searched stays open, even beside a violation', () => {
+  const plan = { nodes: [], faults: [], environment: 'sim' };
+  const unreadLogs = [{ node: 'n1', file: '/var/log/db.log', reason: 'it does not exist' }];
+  const line = { node: 'n2', file: 'log.txt', line: 1, text: 'PANIC', context: [] };
+  for (const forbiddenLines of [[], [line]]) {
+    const run = judgedRun(plan, History.of([]), { exits: [], forbiddenLines, unreadLogs }, false);
+    expect(checkLogs(run).items).toContainEqual(
+      expect.objectContaining({ obstacle: 'stall', detail: expect.stringContaining('/var/log/db.log') }),
+    );
+  }
 });

@@ -21,7 +21,8 @@ const machine = () =>
   ({
     name: 'n1',
     dataDirectory: join(place, 'machine'),
-    run: async ({ argv: [file = '', ...args] }: Command) => (await execute(file, args)).stdout,
+    run: async ({ argv: [file = '', ...args] }: Command) =>
+      (await execute(file, args, { maxBuffer: Infinity })).stdout,
   }) as unknown as Node;
 
 it('log files of the same name are all kept', async () => {
@@ -48,4 +49,28 @@ it('the data directory of a crashed node is kept, unless the run directory has i
   expect(stdout).toBe('dump');
   await keepCrashedData([machine()], place, () => {});
   expect(await readdir(place)).not.toContain('nodes');
+});
+
+const withRule = (...files: string[]) => ({ logs: { never: [/PANIC/], files: () => files } }) as never;
+
+it('a log with a rule is kept whole, and one that does not exist is reported', async () => {
+  const [large, missing] = [join(place, 'machine/large.log'), join(place, 'machine/gone.log')];
+  const text = `PANIC\n${'ünïcode\n'.repeat(1_700_000)}`;
+  await writeFile(large, text);
+  const unread = await keepLogs(withRule(large, missing), [machine()], place, expect.unreachable);
+  expect(unread).toEqual([{ node: 'n1', file: missing, reason: 'it does not exist' }]);
+  expect(await readdir(join(place, 'nodes/n1'))).toEqual(['large.log']);
+  expect((await readFile(join(place, 'nodes/n1/large.log'), 'utf8')) === text).toBe(true);
+});
+
+it('a directory is not taken for an empty log', async () => {
+  const unread = await keepLogs(withRule(join(place, 'machine/a')), [machine()], place, expect.unreachable);
+  expect(unread).toHaveLength(1);
+});
+
+it('a log that is already in its place under another path survives', async () => {
+  await mkdir(join(place, 'nodes/n1'), { recursive: true });
+  await writeFile(join(place, 'nodes/n1/own.log'), 'PANIC');
+  await keepLogs(withRule(`${place}/nodes/n1/./own.log`), [machine()], place, expect.unreachable);
+  expect(await readFile(join(place, 'nodes/n1/own.log'), 'utf8')).toBe('PANIC');
 });

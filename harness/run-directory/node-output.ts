@@ -1,15 +1,13 @@
 // Where a node writes its files for Faultline, and how they get to this machine.
 
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Node } from '../core/environment.ts';
-import { type FileSet, listFiles } from '../core/output-files.ts';
-import { quoted } from '../core/process/shell.ts';
+import { type FileSet, listFiles, readInBlocks } from '../core/output-files.ts';
 
 export type OutputNode = Pick<Node, 'dataDirectory' | 'logFiles' | 'run' | 'image' | 'copyFiles'>;
-
-const blockBytes = 512 * 1024;
 
 /** As the node sees it. It is outside the data directory, which faults wipe and fill. */
 export function outputDirectory(node: OutputNode): string {
@@ -44,14 +42,6 @@ export class OutputCopies implements Disposable {
 async function copyInBlocks(node: OutputNode, files: FileSet, target: string): Promise<void> {
   const run = async (script: string): Promise<string> =>
     (await node.run?.({ argv: ['sh', '-c', script] })) ?? '';
-  for (const name of await listFiles(files, run)) {
-    // Unlike a failure inside the pipeline, a failure to open the file fails the script.
-    const open = `exec <${quoted(`${files.directory}/${name}`)}`;
-    for (let index = 0; ; index++) {
-      const text = await run(`${open}; dd bs=${blockBytes} skip=${index} count=1 2>/dev/null | base64`);
-      const block = Buffer.from(text, 'base64');
-      appendFileSync(join(target, name), block);
-      if (block.length < blockBytes) break;
-    }
-  }
+  for (const name of await listFiles(files, run))
+    await writeFile(join(target, name), readInBlocks(node, `${files.directory}/${name}`));
 }

@@ -27,6 +27,7 @@ import type {
   NodeReturn,
   RecordedChecks,
   RecordedExit,
+  UnreadLog,
   UnseenFollower,
 } from '../facts/recorded-facts.ts';
 import type { ScenarioEnd } from '../facts/scenario-end.ts';
@@ -145,6 +146,7 @@ const runSchema = v.object({
   exits: listOf<RecordedExit>(),
   recordedChecks: v.optional(v.custom<RecordedChecks>((given) => given instanceof Object)),
   searchedLogLines: v.exactOptional(v.number()),
+  unreadLogs: v.exactOptional(listOf<UnreadLog>()),
   linesAfterDiskFaults: v.exactOptional(listOf<ForbiddenLine>()),
   usedNodes: v.exactOptional(v.record(v.string(), v.array(v.string()))),
   crashedNodes: v.exactOptional(v.array(v.string())),

@@ -2,14 +2,17 @@
 // before that from what it did afterwards.
 
 import { stat } from 'node:fs/promises';
+import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
 import * as v from 'valibot';
 import { type FaultOnNode, faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Node } from '../../core/environment.ts';
+import { readInBlocks } from '../../core/output-files.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
 import { diskFaults } from '../../facts/disk-faults.ts';
-import { type LogMark, matchingLines, tailOfLog } from '../../facts/node-logs.ts';
+import { type LogMark, lineLimit, matchesAny, maxLineLength } from '../../facts/node-logs.ts';
 import type { FaultContext } from '../fault-context.ts';
 import type { Details } from '../outcomes.ts';
 
@@ -31,10 +34,16 @@ export async function markLogs(node: Node, { system }: FaultContext): Promise<De
   if (logs?.never === undefined) return {};
   const logBytes = (await stat(node.logFiles[0] ?? '').catch(() => undefined))?.size ?? 0;
   // Logs that the store writes itself may be rotated or truncated, so an offset would not do.
-  const texts = await Promise.all(
-    (logs.files?.(node) ?? []).map(async (file) => (await node.run?.(tailOfLog(file)).catch(() => '')) ?? ''),
-  );
-  const forbiddenLines = matchingLines(texts.join('\n'), logs.never);
+  const forbiddenLines: string[] = [];
+  const isKept = lineLimit();
+  for (const file of logs.files?.(node) ?? []) {
+    try {
+      for await (const line of createInterface({ input: Readable.from(readInBlocks(node, file)) }))
+        if (matchesAny(line, logs.never) && isKept(line)) forbiddenLines.push(line.slice(0, maxLineLength));
+    } catch {
+      // The store may create the file later.
+    }
+  }
   return { logBytes, ...(forbiddenLines.length > 0 && { forbiddenLines }) };
 }
 

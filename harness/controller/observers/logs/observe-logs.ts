@@ -19,7 +19,10 @@ export function observeLogs(test: RunningTest, slowing: SlowingTimer | undefined
       arrivals?.[Symbol.dispose]();
       const directory = findSaveDirectory(test);
       if (directory === undefined) return;
-      await keepLogs(plan.system, environment.nodes, directory, (text) => state.observer.note?.(text));
+      const unread = await keepLogs(plan.system, environment.nodes, directory, (text) =>
+        state.observer.note?.(text),
+      );
+      if (unread.length > 0) state.seen.unreadLogs = unread;
     },
     async finish() {
       const patterns = forbiddenPatterns(plan.system, plan.summary.nodes);

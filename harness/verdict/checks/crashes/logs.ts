@@ -1,6 +1,7 @@
 // Judges the forbidden log lines of a run. Those that belong to a crash count as that crash.
 
 import { type CheckResult, distinctViolations } from '../../../../checkers/checker.ts';
+import { notShown } from '../../../../checkers/checklist.ts';
 import { type ItemEvidence, oneRun } from '../../../../checkers/item-evidence.ts';
 import { stableLine } from '../../../core/crash-logs/crash-site.ts';
 import { maxLinesPerNode } from '../../../facts/node-logs.ts';
@@ -13,19 +14,32 @@ import { isOfCrash } from './crash-lines.ts';
 import { crashesOf } from './crashes.ts';
 
 export function checkLogs(run: JudgedRun): Outcome {
-  const { forbiddenLines, linesAfterDiskFaults = [], searchedLogLines } = run;
+  const { forbiddenLines, linesAfterDiskFaults = [], searchedLogLines, unreadLogs = [] } = run;
   if (forbiddenLines === undefined) return nothingToSay;
   const crashes = crashesOf(run);
   const nodes = nodesOf(run.timeline.history, { exits: crashes, forbiddenLines });
   const isOwn = (line: ForbiddenLine): boolean => !isOfCrash(line, crashes);
   const ruling = { ...afterDiskFault, reason: 'a store may log errors after its disk has failed' };
   const summary = `no forbidden log lines${crashes.length > 0 ? ' outside of crash reports' : ''}`;
-  const result = violationOf(forbiddenLines.filter(isOwn), nodes) ?? { validity: 'valid', summary };
+  const checklist = unreadLogs.map(({ node, file, reason }) =>
+    notShown(
+      { kind: 'check', name: 'logs' },
+      `${node}'s log ${file} was not searched: ${reason}; check logFiles`,
+      'stall',
+    ),
+  );
+  const result = violationOf(forbiddenLines.filter(isOwn), nodes) ?? {
+    validity: checklist.length === 0 ? 'valid' : 'unknown',
+    summary: checklist[0]?.detail ?? summary,
+  };
   const eventOf = (line: ForbiddenLine) =>
     excusedEvent(`log: ${stableLine(line.text, [line.node, ...nodes])}`, sentenceOf(line), ruling);
   const evidence: ItemEvidence =
     searchedLogLines === undefined ? oneRun : { count: searchedLogLines, unit: 'log-lines' };
-  return withItems(asOneCheck('logs', result, evidence), linesAfterDiskFaults.filter(isOwn).flatMap(eventOf));
+  return withItems(
+    asOneCheck('logs', { ...result, checklist }, evidence),
+    linesAfterDiskFaults.filter(isOwn).flatMap(eventOf),
+  );
 }
 
 function violationOf(lines: readonly ForbiddenLine[], nodes: readonly string[]): CheckResult | undefined {
