@@ -62,10 +62,14 @@ function outerFrames(lines: readonly string[]): readonly LoggedFrame[] {
   return cause === -1 ? [] : (findFatalException(lines.slice(0, cause))?.frames ?? []);
 }
 
+export function exceptionKey(exception: LoggedException): string {
+  return `${exceptionSite(exception)}, ${exception.kind}`;
+}
+
 /** Equal for exceptions of one type from one line, whatever IDs their messages have. */
-export function exceptionKey({ kind, message, frames: [frame] }: LoggedException): string {
+export function exceptionSite({ message, frames: [frame] }: LoggedException): string {
   const type = frame === undefined ? undefined : typeName.exec(message)?.[0];
   const place =
     frame === undefined ? '' : ` in ${frame.function} (${frame.file?.split('/').at(-1)}:${frame.line})`;
-  return `${type ?? kindOfError(message)}${place}, ${kind}`;
+  return `${type ?? kindOfError(message)}${place}`;
 }

@@ -8,6 +8,7 @@ import { assertionPrefix } from '../../facts/assertions.ts';
 /** The name of the check of single nodes, and of its kind of violation. */
 export const nodesCheck = 'nodes';
 export const invariants = 'invariants';
+export const exceptionsCheck = 'exceptions';
 export const raftCheck = 'raft-rules';
 export const scenarioCheck = 'scenario';
 export const majorityCheck = 'healthy-majority';
@@ -24,6 +25,7 @@ export const shutdownCheck = 'hung-shutdown';
 export const internalChecks: readonly string[] = [
   'crashes',
   'logs',
+  exceptionsCheck,
   'liveness',
   nodesCheck,
   invariants,
@@ -43,6 +45,7 @@ const prefixes: Readonly<Record<string, string>> = {
   crashes: 'crash: ',
   nodes: 'down: ',
   logs: 'log: ',
+  [exceptionsCheck]: 'exception: ',
   [scenarioCheck]: 'scenario: ',
   invariants: 'invariant: ',
   // A rule that a status sample can break too has one signature.

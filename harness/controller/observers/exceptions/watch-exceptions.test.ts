@@ -2,9 +2,12 @@ import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { History } from '../../../../checkers/history/history.ts';
 import { isQuick } from '../../../../checkers/sample-size.fixture.ts';
 import type { UnexpectedExit } from '../../../core/environment.ts';
 import { faultBands } from '../../../nemesis/registry.ts';
+import { checkExceptions } from '../../../verdict/checks/crashes/exceptions.ts';
+import { judgedRun } from '../../../verdict/record/judged-run.ts';
 import { ExceptionWatch } from './watch-exceptions.ts';
 
 function watched(before: string, after: string, { exits = [] as UnexpectedExit[], call = 'kill' } = {}) {
@@ -13,9 +16,9 @@ function watched(before: string, after: string, { exits = [] as UnexpectedExit[]
   const file = join(directory, 'log.txt');
   const watch = new ExceptionWatch([{ name: 'app', logFiles: [file] }], faultBands(['kill']));
   writeFileSync(file, `${before}\n`);
-  watch.observe({ process: 'nemesis', f: call });
+  watch.observe({ process: 'nemesis', type: 'info', f: call });
   appendFileSync(file, `${after}\n`);
-  watch.observe({ process: 'nemesis', f: call });
+  watch.observe({ process: 'nemesis', type: 'info', f: call });
   const reader = {
     listsOutage: (text: string) => text.includes('no leader'),
     mask: (text: string) => text.replaceAll('hunter2', '***'),
@@ -172,4 +175,46 @@ it('keeps a failed assertion that needed no fault, and no other such exception',
   const assertion = 'assertion AssertionError: the index is stale @ /srv/app.py:12';
   expect(watched(before, before)).toEqual([`2 ${assertion}`]);
   expect(watched(before, '', { call: 'phase' })).toEqual([`1 ${assertion}`]);
+});
+
+/** `course` has the calls of the nemesis, a client's events, and `log` for the error. */
+function violationsAfter(course: string, error = node, isPartial = false) {
+  const directory = mkdtempSync(join(tmpdir(), 'faultline-exceptions-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const file = join(directory, 'log.txt');
+  const plan = { nodes: ['app'], faults: faultBands(['kill']), environment: 'sim' };
+  const watch = new ExceptionWatch([{ name: 'app', logFiles: [file] }], plan.faults);
+  for (const step of course.split(' ')) {
+    if (step === 'log') appendFileSync(file, `${error}\n`);
+    else if (step === 'invoke' || step === 'ok') watch.observe({ process: 0, type: step, f: 'read' });
+    else
+      watch.observe({
+        process: 'nemesis',
+        type: 'info',
+        f: step,
+        value: { status: 'applied', evidence: {} },
+      });
+  }
+  const loggedExceptions = watch.collect({ listsOutage: () => false, mask: String }, []);
+  const { parts } = checkExceptions(
+    judgedRun(plan, History.of([]), { exits: [], loggedExceptions }, isPartial),
+  );
+  return parts?.['exceptions']?.violations?.map(({ name }) => name) ?? [];
+}
+
+it('a programming error that began with a fault and outlasts the last heal is a violation', () => {
+  const course = 'kill start invoke ok log';
+  expect(violationsAfter(course)).toEqual(['TypeError in save (app.js:8)']);
+  expect(violationsAfter(course, node, true)).toEqual([]);
+  expect(violationsAfter(course, python('ValueError: bad'))).toEqual([]);
+  expect(violationsAfter(course, node.replace('rows is not iterable', 'fetch failed'))).toEqual([]);
+});
+
+it.each([
+  ['came before the first fault too', 'log kill start invoke ok log'],
+  ['ended with the last heal', 'kill start invoke ok log kill log start invoke ok'],
+  ['ended before the store served again', 'kill start invoke log ok'],
+  ['followed only a call from before the heal', 'kill invoke start ok log invoke ok'],
+])('a programming error that %s is no violation', (_, course) => {
+  expect(violationsAfter(course)).toEqual([]);
 });

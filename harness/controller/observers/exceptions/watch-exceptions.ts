@@ -38,21 +38,31 @@ export class ExceptionWatch {
   readonly #faults: readonly FaultBandLike[];
   /** The size of each node's log at the first fault. */
   #marks: readonly number[] | undefined;
-  /** And when the latest fault was injected or healed. */
+  /** And when the latest fault was injected or healed, or the first success after that. */
   #lastMarks: readonly number[] = [];
+  /** The clients that have invoked a call since that fault. Absent after such a success. */
+  #callers: Set<Op['process']> | undefined = new Set();
 
   constructor(nodes: readonly Log[], faults: readonly FaultBandLike[]) {
     this.#nodes = nodes;
     this.#faults = faults;
   }
 
-  observe({ process, f, value }: Pick<Op, 'process' | 'f' | 'value'>): void {
-    if (process !== 'nemesis') return;
+  observe({ process, type, f, value }: Pick<Op, 'process' | 'type' | 'f' | 'value'>): void {
+    if (process !== 'nemesis') {
+      if (type === 'invoke') this.#callers?.add(process);
+      else if (type === 'ok' && this.#callers?.has(process)) this.#markLast(undefined);
+      return;
+    }
     const isOfFault = this.#faults.some(({ from, to }) => [...from, ...to].includes(f));
-    if (isOfFault && parseFaultRecord(value)?.status === 'applied')
-      this.#lastMarks = this.#nodes.map(sizeOfLog);
+    if (isOfFault && parseFaultRecord(value)?.status === 'applied') this.#markLast(new Set());
     if (this.#faults.some(({ from }) => from.includes(callBegunBy(f) ?? f)))
       this.#marks ??= this.#nodes.map(sizeOfLog);
+  }
+
+  #markLast(callers: Set<Op['process']> | undefined): void {
+    this.#lastMarks = this.#nodes.map(sizeOfLog);
+    this.#callers = callers;
   }
 
   /** An exception that ended a process is left to its exit. */
@@ -68,7 +78,11 @@ export class ExceptionWatch {
         later.delete(fatalKey(exit, reader));
       const last =
         later.size === 0 ? later : exceptionsIn(node, this.#lastMarks[i] ?? mark, sizeOfLog(node), reader);
-      const all = [...later].map(([key, exception]) => ({ ...exception, recurs: last.has(key) }));
+      const all = [...later].map(([key, exception]) => ({
+        ...exception,
+        recurs: last.has(key),
+        ...(last.has(key) && this.#callers === undefined && { outlastsFaults: true }),
+      }));
       // The limit is per kind, so that outage errors cannot crowd out a programming error.
       const counts = new Map<string, number>();
       return all
