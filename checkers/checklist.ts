@@ -29,6 +29,8 @@ export const goalKinds = [
   'node',
   /** A workload reaches a verdict. */
   'workload',
+  /** In a campaign, a workload or one of its calls works with a setting or a cluster size. Only those that are open are listed. */
+  'combination',
   /** A run or a campaign is carried out as planned. */
   'run',
 ] as const;

@@ -23,6 +23,7 @@ const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
   recovery: 'Recovery',
   node: 'Node:',
   workload: 'Workload:',
+  combination: 'Workload:',
   run: 'Run:',
 };
 

@@ -168,9 +168,9 @@ function campaignChecklist(campaign: Counted, shown: Checklist): Checklist {
   if (ended === 'cannot-start' || (campaign.usageError !== undefined && campaign.trials === 0))
     return [endingItem(campaign)];
   const named = plan.goals;
-  const wanted = shown.filter(
-    (item) => item.kind !== 'target' || named.some(({ name }) => name === item.name),
-  );
+  const wanted = shown
+    .filter((item) => item.kind !== 'target' || named.some(({ name }) => name === item.name))
+    .filter(({ kind, status }) => kind !== 'combination' || status !== 'met');
   // Another shard may draw what this one did not.
   const goals = plan.shard === undefined ? named : [];
   const partition = missingPartition(campaign);

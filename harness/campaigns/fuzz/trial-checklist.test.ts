@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { type ChecklistItem, met, notShown, violated } from '../../../checkers/checklist.ts';
 import { excused } from '../../../checkers/excused-event.ts';
 import { recoveryGoal } from '../../../checkers/faults/liveness.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
 import { Tally } from './tally.ts';
-import { trialLineShape } from './trial-line.ts';
+import { type TrialLine, trialLineShape } from './trial-line.ts';
 
 const recovered = met(recoveryGoal, 'it served', oneRun);
 const undecided = (
@@ -26,16 +26,39 @@ it('a fault that never reached a verdict makes a campaign and a shard unknown, u
   expect(campaignOf([...lines, validTrial(3, { faults: ['clock'] })]).verdict.conclusion).toBe('valid');
 });
 
-it('an undecided trial of the opening is counted, but leaves open only what the user named, or a stall', () => {
-  const opened = (item?: ChecklistItem) => [
-    { ...undecided(4_000_000_003, ['clock'], item), opening: ['long outage'] },
-    validTrial(1),
+describe('a trial in which a call never worked', () => {
+  const cas = { kind: 'call', name: 'cas' } as const;
+  const setup = { workload: 'register', settings: ['engine=lsm', 'cache=on'], nodes: 5 };
+  const failed = { ...undecided(1, ['kill'], notShown(cas, 'no cas succeeded')), ...setup };
+  const passed = (changes: Partial<TrialLine>) =>
+    validTrial(2, { ...setup, checklist: [met(cas, 'it succeeded', oneRun)], ...changes });
+
+  it.each<[string, Partial<TrialLine>, string]>([
+    ['setting', { settings: ['engine=btree', 'cache=on'] }, 'engine=lsm'],
+    ['cluster size', { nodes: 3 }, '5 nodes'],
+    ['workload', { workload: 'kv' }, 'engine=lsm'],
+    ['set of calls', { checklist: [recovered] }, 'engine=lsm'],
+  ])('is not made up for by one with another %s', (_, changes, named) => {
+    for (const line of [failed, { ...failed, opening: ['other settings'] }]) {
+      const { conclusion, sentence } = campaignOf([line, passed(changes)]).verdict;
+      expect(conclusion).toBe('unknown');
+      expect(sentence).toContain(`no cas succeeded, with register and ${named} (see runs/seed-1)`);
+    }
+  });
+
+  it('is made up for by one that tries the same', () => {
+    const { conclusion, checklist } = campaignOf([failed, passed({})]).verdict;
+    expect(conclusion).toBe('valid');
+    expect(checklist.filter(({ kind }) => kind === 'combination')).toEqual([]);
+  });
+});
+
+it('a setting under which no trial reached a verdict is named, whatever the reason', () => {
+  const lines = [
+    { ...undecided(1, ['kill']), settings: ['wire=json'] },
+    validTrial(2, { settings: ['wire=own'] }),
   ];
-  expect(campaignOf(opened()).verdict.sentence).toBe('VALID: no findings in 2 trials; 1 reached no verdict');
-  const goals = [{ kind: 'fault', name: 'clock' } as const];
-  expect(campaignOf(opened(), { plan: { ...plan, goals } }).verdict.conclusion).toBe('unknown');
-  const stall = notShown(recoveryGoal, 'did not recover', 'stall');
-  expect(campaignOf(opened(stall)).verdict.conclusion).toBe('unknown');
+  expect(campaignOf(lines).verdict.sentence).toMatch(/^UNKNOWN: .* and wire=json reached a verdict/);
 });
 
 it('reads a trial of the opening as trials.jsonl stores it', () => {

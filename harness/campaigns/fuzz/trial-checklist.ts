@@ -12,6 +12,7 @@ import {
   withViolationsAccepted,
 } from '../../../checkers/checklist.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
+import { plural } from '../../../checkers/plural.ts';
 import { stableLine } from '../../core/crash-logs/crash-site.ts';
 import { withoutMutantGoal } from '../../verdict/conclude.ts';
 import { completionGoal, harnessGoal } from '../../verdict/names.ts';
@@ -62,47 +63,74 @@ export function missingVerdict(line: TrialLine): MissingTrialVerdict | undefined
   };
 }
 
-/**
- * Only a trial with a verdict meets anything. One without leaves open what it tried, until another trial shows that. The opening does not,
- * since the user's seeds may never draw what it added.
- */
+/** Only a trial with a verdict meets anything. One without leaves open what it tried, until a trial that tries the same has a verdict. */
 export function contributionOf(line: TrialLine): Checklist {
   const items = decidingItems(line);
   const place = line.run ?? `seed ${line.seed}`;
+  const withPlace = (item: ChecklistItem): ChecklistItem => ({
+    ...item,
+    detail: `${item.detail} (see ${place})`,
+  });
   const failures = items
     .filter(({ status, obstacle }) => status === 'violated' || obstacle !== undefined)
-    .map((item) => ({ ...item, detail: `${item.detail} (see ${place})` }));
-  if (missingVerdict(line) !== undefined)
-    return [
-      ...failures,
-      // Such as a failover that it waited for in vain.
-      ...items.filter(({ kind, status }) => kind === 'situation' && status === 'not-shown'),
-      ...(line.opening === undefined ? triedBy(line) : []).map((goal) =>
-        notShown(goal, `no trial with ${goal.name} reached a verdict (see ${place})`),
-      ),
-    ];
+    .map(withPlace);
+  if (missingVerdict(line) !== undefined) return [...failures, ...leftOpenBy(line, items).map(withPlace)];
   // A violation does not undo a situation that the trial has reached, such as a failover.
   const reached = items.filter(
     ({ kind, status }) => (kind === 'situation' || kind === 'rule') && status === 'met',
   );
-  const shown = [...triedBy(line), ...(conclusionOf(items) === 'valid' ? items : reached)];
+  const calls = items.filter(({ kind, status }) => kind === 'call' && status === 'met');
+  const shown: readonly TriedGoal[] = [
+    ...(line.workload === undefined ? [] : [{ kind: 'workload', name: line.workload } as const]),
+    ...faultsOf(line),
+    ...setupsOf(line).flatMap((setup) => [undefined, ...calls].map((call) => combination(setup, call))),
+    ...(conclusionOf(items) === 'valid' ? items : reached),
+  ];
   return [
     ...failures,
     ...shown.map((item) => met(item, `first shown by seed ${line.seed}`, item.evidence ?? oneRun)),
   ];
 }
 
+function leftOpenBy(line: TrialLine, items: Checklist): Checklist {
+  const open = items.filter(({ status }) => status === 'not-shown');
+  const calls = open.filter(({ kind }) => kind === 'call');
+  const undecided = (goal: Goal): ChecklistItem =>
+    notShown(goal, `no trial with ${goal.name} reached a verdict`);
+  return [
+    // Such as a failover that it waited for in vain.
+    ...open.filter(({ kind }) => kind === 'situation'),
+    ...setupsOf(line).flatMap((setup) =>
+      // Another trial of the workload may leave out the call that failed.
+      calls.length === 0
+        ? undecided(combination(setup))
+        : calls.map((call) => notShown(combination(setup, call), `${call.detail}, with ${setup}`)),
+    ),
+    ...faultsOf(line).map(undecided),
+  ];
+}
+
+/** Its workload with each of its settings and with its cluster size, such as `set and sync=lazy`. */
+function setupsOf({ workload, settings = [], nodes }: TrialLine): readonly string[] {
+  if (workload === undefined) return [];
+  const conditions = [...settings, ...(nodes === undefined ? [] : [plural(nodes, 'node')])];
+  return conditions.length === 0 ? [workload] : conditions.map((condition) => `${workload} and ${condition}`);
+}
+
+function combination(setup: string, call?: Goal): Goal {
+  return { kind: 'combination', name: call === undefined ? setup : `${call.name} of ${setup}` };
+}
+
 type TriedGoal = Goal & Pick<ChecklistItem, 'evidence'>;
 
-/** Its workload, and the faults and targets that took effect. */
-function triedBy(line: TrialLine): readonly TriedGoal[] {
-  const { workload, faults = [], unusedFaults = [], checklist = [], extent } = line;
+/** The faults and targets that took effect. */
+function faultsOf(line: TrialLine): readonly TriedGoal[] {
+  const { faults = [], unusedFaults = [], checklist = [], extent } = line;
   const faultGoal = (name: string): TriedGoal => {
     const count = extent?.faults[name];
     return { kind: 'fault', name, ...(count !== undefined && { evidence: { count, unit: 'faults' } }) };
   };
   return [
-    ...(workload === undefined ? [] : [{ kind: 'workload', name: workload } as const]),
     ...faults.filter((name) => !unusedFaults.includes(name)).map(faultGoal),
     ...checklist.filter(({ kind, status }) => kind === 'target' && status === 'met'),
   ];

@@ -87,6 +87,8 @@ export const trialLineShape = v.object({
   unusedFaults: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The functions or log lines at which the last fault that hit rare code did so. Only with a violation. */
   rarePlaces: optional(v.array(v.string())),
+  /** The size of a store's cluster. */
+  nodes: optional(v.number()),
   /** Such as `sync=false`. */
   settings: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** By message, whether the trial covered a `sometimes` or `reachable` assertion of the store. */

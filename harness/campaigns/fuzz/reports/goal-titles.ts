@@ -18,6 +18,7 @@ const checkNames = new Map([
   ['linearizable', 'Linearizability'],
   ['crashes', 'No crashes'],
   ['logs', 'No forbidden log lines'],
+  ['exceptions', 'No lasting programming errors'],
   ['invariants', 'Node invariants'],
   [raftCheck, "Raft's rules"],
   [majorityCheck, 'A healthy majority serves'],
@@ -54,6 +55,7 @@ const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
   call: () => 'Each kind of call succeeds',
   overlap: () => 'Calls are tried during faults',
   workload: (name) => `Workload ${name} reaches a verdict`,
+  combination: () => 'Each workload works with each setting and cluster size',
   run: (name) => runNames.get(name) ?? 'Every run completes',
 };
 

@@ -119,7 +119,7 @@ export async function storeTarget(
       return {
         ...defined({ timing: measured.timing }),
         ...(await openingOf(trials, unmeasured, measurement, options, plan, signal)),
-        isNeverValid: () => hasOpening(plan) && trials.unreadable.isInEveryTrial(trials.search, plan),
+        isNeverValid: () => hasOpening(plan) && trials.unreadable.isHopeless,
         didNotStart,
         corpus: await corpusOf(trials, plan),
         draw: (seed) => trials.planned({ config: drawTest(trials.search, seed) }),

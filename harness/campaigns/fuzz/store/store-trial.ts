@@ -160,7 +160,8 @@ async function runInScratch(executor: TrialExecutor, context: Context): Promise<
 }
 
 function drawnOf({ config: { seed }, plan }: Context) {
-  return { seed, workload: plan.summary.workload, faults: plan.faults, ...settingsOf(plan) };
+  const { workload, nodes } = plan.summary;
+  return { seed, workload, nodes: nodes.length, faults: plan.faults, ...settingsOf(plan) };
 }
 
 /** A rerun that differs takes the place only of a run that does not count against the store. Otherwise, its violations add a trial. */

@@ -5,16 +5,13 @@ import type { StatusLine } from '../../../facts/status-lines.ts';
 import type { TestRun } from '../../../run-directory/finished-run.ts';
 import { raftCheck } from '../../../verdict/names/signatures.ts';
 import { campaignOf, validTrial } from '../campaign.fixture.ts';
-import { drawTest } from './draw-test.ts';
-import type { OpeningSearch } from './opening/aims.ts';
 import { UnreadableTrials, whyUnreadable } from './unreadable-store.ts';
 
 const unknown: CheckResult = { validity: 'unknown', summary: 'unreadable' };
 const without = (kind: string): CheckResult => ({ ...unknown, details: { unreadKinds: [{ kind }] } });
 const runOf = (parts: Record<string, CheckResult>, checklist: Checklist = []) =>
   ({ result: { parts }, verdict: { checklist } }) as TestRun;
-const unknownTrial = (...settings: string[]) =>
-  validTrial(1, { isUnknown: true, note: 'unreadable', settings });
+const unknownTrial = () => validTrial(1, { isUnknown: true, note: 'unreadable' });
 
 it.each([
   ['no message was read', true, runOf({ [raftCheck]: unknown })],
@@ -45,34 +42,14 @@ it('a store is unreadable if its status always fails', () => {
   expect(whyUnreadable(run, [failure, sample])).toBeUndefined();
 });
 
-const search: OpeningSearch = {
-  fixed: { timeLimitMs: 3_000 },
-  workloads: [{ name: 'register' }],
-  faults: ['kill'],
-  settings: { wire: ['own', 'json'] },
-  nodeNames: ['n1', 'n2', 'n3'],
-  roles: [],
-};
-const endless = { firstSeed: 1, lastSeed: Infinity };
-
-it('a value that no seed of the range draws leaves no hope', () => {
+it('a campaign gives up on an unreadable store, unless a trial has had a verdict', () => {
   const trials = new UnreadableTrials();
-  trials.add(unknownTrial(drawTest(search, 1).settings ?? ''), true);
-  expect(trials.isInEveryTrial(search, { firstSeed: 1, lastSeed: 1 })).toBe(true);
-  expect(trials.isInEveryTrial(search, { firstSeed: 1, lastSeed: 20 })).toBe(false);
-});
-
-it('a campaign gives up only when no setting, version or verdict leaves hope', () => {
-  const trials = new UnreadableTrials();
-  expect(trials.isInEveryTrial({ ...search, settings: {} }, endless)).toBe(false);
-  trials.add(unknownTrial('wire=own'), true);
-  trials.add(unknownTrial('wire=json'), false);
-  expect(trials.isInEveryTrial(search, endless)).toBe(false);
-  trials.add(unknownTrial('wire=json'), true);
-  expect(trials.isInEveryTrial(search, endless)).toBe(true);
-  expect(trials.isInEveryTrial({ ...search, faults: ['upgrade'] }, endless)).toBe(false);
+  trials.add(unknownTrial(), false);
+  expect(trials.isHopeless).toBe(false);
+  trials.add(unknownTrial(), true);
+  expect(trials.isHopeless).toBe(true);
   trials.add(validTrial(2), false);
-  expect(trials.isInEveryTrial(search, endless)).toBe(false);
+  expect(trials.isHopeless).toBe(false);
 });
 
 it('the verdict has the cause', () => {
