@@ -7,6 +7,7 @@ import type { TestOutcome } from '../test-outcome.ts';
 
 const maxLines = 5;
 const fuzzLonger = 'fuzz for longer with "faultline gate --resume --fuzz DURATION"';
+const readReport = "find out in the campaign's report why some trials reached no verdict";
 const resume = 'run the rest with "faultline gate --resume"';
 
 /** Each line once. Empty if the gate is valid or invalid. */
@@ -49,13 +50,14 @@ function adviceOnCampaign(open: Checklist): readonly string[] {
   const causes = open.filter(({ kind, obstacle }) => kind === 'run' || obstacle !== undefined);
   if (causes.length > 0 || open.length === 0) return causes.map((cause) => adviceOnCause(cause, open));
   const faults = open.filter(({ kind }) => kind === 'fault' || kind === 'target').map(({ name }) => name);
+  if (faults.length === 0 && open.some(({ kind }) => kind === 'combination')) return [readReport];
   return [faults.length === 0 ? fuzzLonger : `${fuzzLonger}, or leave ${list(faults)} out of the campaign`];
 }
 
 function adviceOnCause({ name, obstacle }: ChecklistItem, open: Checklist): string {
   if (name === 'campaign' && obstacle === 'harness-failure')
     return `fix the harness failure, and then ${retry(open)}`;
-  if (obstacle !== undefined) return "find out in the campaign's report why some trials reached no verdict";
+  if (obstacle !== undefined) return readReport;
   if (name === 'shards') return 'merge the results of all shards';
   if (name === 'campaign') return resume;
   if (name === 'trials') return `${fuzzLonger}, or lower --min-trials`;
