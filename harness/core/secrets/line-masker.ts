@@ -34,3 +34,16 @@ export class LineMasker {
     this.#rest = this.#rest.slice(length);
   }
 }
+
+export async function* maskedBlocks(
+  blocks: AsyncIterable<Buffer> | Iterable<Buffer>,
+): AsyncGenerator<Buffer> {
+  const masked: Buffer[] = [];
+  const masker = new LineMasker((bytes) => masked.push(bytes));
+  for await (const block of blocks) {
+    masker.add(block);
+    yield* masked.splice(0);
+  }
+  masker.flush();
+  yield* masked;
+}
