@@ -1,4 +1,4 @@
-// What a run records in its history when its system does not serve as before after all faults were healed.
+// What a run records in its history when its system does not serve after all faults were healed.
 
 import type { Goal } from '../checklist.ts';
 

@@ -14,7 +14,7 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   };
   /** The functions whose success shows that the system has recovered. */
   readonly progressCalls?: readonly string[];
-  /** The functions that the closing lap compares with the warm-up. */
+  /** The functions whose outcomes the laps count. */
   readonly lapCalls?: readonly string[];
   /** Parts of the errors that count as refusals, although they are not definite. */
   readonly backgroundErrors?: readonly string[];

@@ -43,7 +43,7 @@ function expectsFailover({ config, system }: Test): boolean {
 
 export const additions: Readonly<Record<AdditionName, Addition>> = {
   laps: {
-    about: 'bursts of calls before and after the faults, whose outcomes are compared',
+    about: 'bursts of calls before and after the faults, which show whether the store works',
     needs: ({ workload }) => workload.progressCalls !== undefined,
   },
   failover: {

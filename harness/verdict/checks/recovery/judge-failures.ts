@@ -1,4 +1,4 @@
-// Judges the end of a run from its record alone: whether the cluster and each node serve as before, with the acknowledged writes.
+// Judges the end of a run from its record alone: whether the cluster and each node serve, with the acknowledged writes.
 
 import { type CheckResult, type DeadlineExcuse, distinctViolations } from '../../../../checkers/checker.ts';
 import { met } from '../../../../checkers/checklist.ts';
@@ -67,8 +67,7 @@ type RuleOn = (failure: Failure, subject: 'cluster' | NodeReturn) => Ruling | un
 
 /** A node is judged by the worst of its failures. */
 function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, run: JudgedRun) {
-  const { node, role } = seen;
-  const { detail } = seen;
+  const { node, role, detail } = seen;
   const own: readonly Failure[] =
     seen.state === 'back'
       ? all.filter((each) => each.node === node)

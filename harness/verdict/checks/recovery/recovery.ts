@@ -1,4 +1,4 @@
-// Checks that the healed system serves as before, and that each node has come back and caught up.
+// Checks that the system serves while it is left alone, and that each node has come back and caught up.
 
 import { liveness } from '../../../../checkers/faults/liveness.ts';
 import { unrecoveredNodesResult } from '../../../../checkers/faults/unrecovered-nodes.ts';
