@@ -30,7 +30,13 @@ function watched({ events }: Cluster, { plan = {}, known = [] as string[], isRep
     endWith: vi.fn(),
   };
   const sentences: string[] = [];
-  const watch = new BreachWatch({ raft, known, run: () => run, onViolation: (each) => sentences.push(each) });
+  const watch = new BreachWatch({
+    raft,
+    known,
+    run: () => run,
+    samples: () => [],
+    onViolation: (each) => sentences.push(each),
+  });
   watch.observe(read);
   return { watch, raft, sentences };
 }

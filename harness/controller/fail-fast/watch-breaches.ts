@@ -21,12 +21,12 @@ export interface BreachWatchOptions {
   /** Signatures and kinds to ignore. */
   readonly known: readonly string[];
   readonly run: () => JudgedRun;
+  readonly samples: () => readonly StatusLine[];
   readonly onViolation: (sentence: string) => void;
 }
 
 export class BreachWatch {
   readonly #options: BreachWatchOptions;
-  readonly #samples: StatusLine[] = [];
   #nextCount = firstCheckEvents;
   #isLooking = false;
   #isStopped: boolean;
@@ -34,10 +34,6 @@ export class BreachWatch {
   constructor(options: BreachWatchOptions) {
     this.#options = options;
     this.#isStopped = options.known.includes(raftCheck);
-  }
-
-  addSample(line: StatusLine): void {
-    this.#samples.push(line);
   }
 
   /** Must receive every event of the history, after it has been recorded. */
@@ -79,7 +75,7 @@ export class BreachWatch {
   }
 
   *#newViolation(recording: RaftRecording, run: JudgedRun): Sliced<string | undefined> {
-    const actual = circumstancesOf(run, this.#samples);
+    const actual = circumstancesOf(run, this.#options.samples());
     const { findings, settled } = yield* checkPrefix(recording, actual, possibleCircumstancesOf(run, actual));
     const { violations = [] } = judgeRaft(findings, run).parts?.[raftCheck] ?? {};
     const found = violations

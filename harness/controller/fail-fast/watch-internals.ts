@@ -44,6 +44,7 @@ export interface Internals {
   /** Signatures and kinds to ignore. */
   readonly known: readonly string[];
   readonly history: () => History;
+  readonly samples: () => readonly StatusLine[];
   readonly exits: () => readonly UnexpectedExit[];
   readonly assertions: () => Promise<readonly Assertion[]>;
   readonly onViolation: (sentence: string) => void;
@@ -51,7 +52,6 @@ export interface Internals {
 
 export class InternalsWatch {
   readonly #internals: Internals;
-  readonly #samples: StatusLine[] = [];
   readonly #logs: readonly (readonly [node: string, readNewLines: () => readonly string[]])[];
   /** The forbidden lines of the last look. They wait for one more, since they may be the start of a crash. */
   #suspects: readonly { readonly node: string; readonly text: string }[] = [];
@@ -65,10 +65,6 @@ export class InternalsWatch {
     this.#logs = logged.flatMap(({ name, logFiles }) =>
       logFiles.map((file) => [name, followLog(file)] as const),
     );
-  }
-
-  addSample(line: StatusLine): void {
-    this.#samples.push(line);
   }
 
   /** Must receive every event of the history, after it has been recorded. */
@@ -87,7 +83,7 @@ export class InternalsWatch {
     // The check at the end of the run reports any error.
     const check = async () =>
       this.#forbiddenLine(recorded) ??
-      (await this.#newViolation(invariantChecker(this.#samples, allow), recorded)) ??
+      (await this.#newViolation(invariantChecker(this.#internals.samples(), allow), recorded)) ??
       (await this.#newViolation(assertionChecker(await assertions(), allow), recorded));
     const sentence = await check().catch(() => undefined);
     this.#isLooking = false;

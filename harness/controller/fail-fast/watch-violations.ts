@@ -9,7 +9,7 @@ import type { AssertionObserver } from '../observers/assertions/observe-assertio
 import type { Observers } from '../observers/observers.ts';
 import type { RunningTest } from '../state/running-test.ts';
 import { BreachWatch } from './watch-breaches.ts';
-import { hasInternalChecks, InternalsWatch } from './watch-internals.ts';
+import { hasInternalChecks, type Internals, InternalsWatch } from './watch-internals.ts';
 import { MajorityWatch } from './watch-majority.ts';
 
 export interface ViolationWatch {
@@ -24,17 +24,15 @@ export function watchViolations(test: RunningTest, { raft, status, assertions }:
   const options = {
     known: plan.continueAfter ?? [],
     run: () => state.judgedSoFar(),
+    samples: () => status.sampler()?.samples ?? [],
     onViolation: (sentence: string) => state.endForViolation(sentence),
   };
   const hasRaftStop = plan.failFast === true && adds(summary, 'raft-stop');
   // In real time, an outage is never a violation.
   const owesService = summary.nodesAvailableWithMajority && traitsOf(summary.environment).hasVirtualTime;
-  const internals = watchInternals(test, assertions);
+  const internals = watchInternals(test, assertions, options.samples);
   const breaches = hasRaftStop && isHeldToRaft(summary) ? new BreachWatch({ ...options, raft }) : undefined;
   const majority = hasRaftStop && owesService ? new MajorityWatch(options) : undefined;
-  status.subscribe((line) => {
-    for (const watch of [internals, breaches]) watch?.addSample(line);
-  });
   return {
     observe(op) {
       for (const watch of [internals, breaches, majority]) watch?.observe(op);
@@ -46,6 +44,7 @@ export function watchViolations(test: RunningTest, { raft, status, assertions }:
 function watchInternals(
   { plan, environment, state }: RunningTest,
   assertions: AssertionObserver,
+  samples: Internals['samples'],
 ): InternalsWatch | undefined {
   if (plan.failFast !== true || !hasInternalChecks(plan.system)) return undefined;
   return new InternalsWatch({
@@ -54,6 +53,7 @@ function watchInternals(
     allow: plan.summary.allow ?? [],
     known: plan.continueAfter ?? [],
     history: () => state.history(),
+    samples,
     exits: () => state.crashes,
     assertions: assertions.peek,
     onViolation: (sentence) => state.endForViolation(sentence),

@@ -2,7 +2,6 @@
 
 import { systemOfNode } from '../../../core/system-roles.ts';
 import type { Timer } from '../../../core/time/clock.ts';
-import type { StatusLine } from '../../../facts/status-lines.ts';
 import { readStatusLines, statusWriter } from '../../../run-directory/status-file.ts';
 import type { RunningTest } from '../../state/running-test.ts';
 import type { Observer } from '../observer.ts';
@@ -11,30 +10,23 @@ import { type StatusSampler, sampleStatus } from './sample-status.ts';
 export interface StatusObserver extends Observer {
   /** Undefined before the operations, and if the run takes no samples. */
   readonly sampler: () => StatusSampler | undefined;
-  readonly subscribe: (listener: (line: StatusLine) => void) => void;
 }
 
 export function observeStatus({ plan, environment, state }: RunningTest, timer: Timer): StatusObserver {
   const { status } = plan.system;
   const { path } = state.directory;
-  const listeners: ((line: StatusLine) => void)[] = [];
   let sampler: StatusSampler | undefined;
   return {
     sampler: () => sampler,
-    subscribe: (listener) => void listeners.push(listener),
     beforeOperations({ clock }) {
       if (status === undefined || path === undefined) return;
       const report = (error: Error): void => state.problem('status', error);
-      const append = statusWriter(path, report);
       sampler = sampleStatus({
         status,
         nodes: environment.nodes.filter(({ name }) => systemOfNode(plan.system, name).status !== undefined),
         clock,
         timer,
-        write(line) {
-          append(line);
-          for (const listener of listeners) listener(line);
-        },
+        write: statusWriter(path, report),
         onAdapterError(error) {
           report(error);
           state.end.forProblem();
