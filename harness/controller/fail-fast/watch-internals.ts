@@ -6,16 +6,17 @@ import { isWait } from '../../../checkers/faults/liveness.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { stableLine } from '../../core/crash-logs/crash-site.ts';
-import type { Node, UnexpectedExit } from '../../core/environment.ts';
 import type { System } from '../../core/system.ts';
-import { roleTraitsOf } from '../../core/system-roles.ts';
+import { forbiddenPatterns, roleTraitsOf } from '../../core/system-roles.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Assertion, assertionChecker } from '../../facts/assertions.ts';
+import { matchesAny } from '../../facts/node-logs.ts';
 import { hasConsensusChecks } from '../../facts/raft-roles.ts';
 import type { StatusLine } from '../../facts/status-lines.ts';
 import { logMarks } from '../../nemesis/files/log-marks.ts';
 import { invariantChecker, isOfCrash, nodesOf } from '../../verdict/live.ts';
 import { isKnownViolation } from '../../verdict/names.ts';
+import type { RunningTest } from '../state/running-test.ts';
 import { followLog } from './follow-log.ts';
 
 const minIntervalMs = 250;
@@ -36,35 +37,34 @@ export function hasInternalChecks(whole: System): boolean {
   );
 }
 
-export interface Internals {
-  readonly nodes: readonly Pick<Node, 'name' | 'logFiles'>[];
-  readonly neverLogged: ReadonlyMap<string, readonly RegExp[]>;
-  /** The invariants and assertions that the store may break. */
-  readonly allow: readonly string[];
-  /** Signatures and kinds to ignore. */
-  readonly known: readonly string[];
-  readonly history: () => History;
+/** What the observers have collected so far. */
+interface Internals {
   readonly samples: () => readonly StatusLine[];
-  readonly exits: () => readonly UnexpectedExit[];
   readonly assertions: () => Promise<readonly Assertion[]>;
-  readonly onViolation: (sentence: string) => void;
 }
 
 export class InternalsWatch {
+  readonly #test: RunningTest;
   readonly #internals: Internals;
-  readonly #logs: readonly (readonly [node: string, readNewLines: () => readonly string[]])[];
+  readonly #logs: readonly {
+    readonly node: string;
+    readonly patterns: readonly RegExp[];
+    readonly readNewLines: () => readonly string[];
+  }[];
   /** The forbidden lines of the last look. They wait for one more, since they may be the start of a crash. */
   #suspects: readonly { readonly node: string; readonly text: string }[] = [];
   #nextAt = 0;
   #isFaultChanging = false;
   #isLooking = false;
 
-  constructor(internals: Internals) {
+  constructor(test: RunningTest, internals: Internals) {
+    this.#test = test;
     this.#internals = internals;
-    const logged = internals.nodes.filter(({ name }) => internals.neverLogged.has(name));
-    this.#logs = logged.flatMap(({ name, logFiles }) =>
-      logFiles.map((file) => [name, followLog(file)] as const),
-    );
+    const neverLogged = forbiddenPatterns(test.plan.system, test.plan.summary.nodes);
+    this.#logs = test.environment.nodes.flatMap(({ name: node, logFiles }) => {
+      const patterns = neverLogged.get(node);
+      return patterns ? logFiles.map((file) => ({ node, patterns, readNewLines: followLog(file) })) : [];
+    });
   }
 
   /** Must receive every event of the history, after it has been recorded. */
@@ -77,41 +77,46 @@ export class InternalsWatch {
   }
 
   async #look(): Promise<void> {
-    const { allow, history, assertions, onViolation } = this.#internals;
-    const recorded = history();
+    const { plan, state } = this.#test;
+    const { samples, assertions } = this.#internals;
+    const { allow = [] } = plan.summary;
+    const recorded = state.history();
     this.#isLooking = true;
     // The check at the end of the run reports any error.
     const check = async () =>
       this.#forbiddenLine(recorded) ??
-      (await this.#newViolation(invariantChecker(this.#internals.samples(), allow), recorded)) ??
+      (await this.#newViolation(invariantChecker(samples(), allow), recorded)) ??
       (await this.#newViolation(assertionChecker(await assertions(), allow), recorded));
     const sentence = await check().catch(() => undefined);
     this.#isLooking = false;
-    if (sentence !== undefined) onViolation(sentence);
+    if (sentence !== undefined) state.endForViolation(sentence);
   }
 
   async #newViolation(checker: Checker, history: History): Promise<string | undefined> {
     const { violations = [] } = await checker.check(history, budget({}), { isPartial: true });
-    return violations.find(({ name }) => !isKnownViolation(this.#internals.known, checker.name, name))
-      ?.sentence;
+    return violations.find(({ name }) => !this.#isKnown(checker.name, name))?.sentence;
   }
 
   #forbiddenLine(history: History): string | undefined {
-    const { neverLogged, known, exits } = this.#internals;
     const earlier = this.#suspects;
-    this.#suspects = this.#logs.flatMap(([node, readNewLines]) =>
+    this.#suspects = this.#logs.flatMap(({ node, patterns, readNewLines }) =>
       readNewLines()
-        .filter((text) => neverLogged.get(node)?.some((pattern) => text.search(pattern) !== -1))
+        .filter((text) => matchesAny(text, patterns))
         .map((text) => ({ node, text })),
     );
     if (earlier.length === 0) return undefined;
-    const [excused, nodes] = [logMarks(history), nodesOf(history, { exits: [...exits(), ...earlier] })];
+    const { crashes } = this.#test.state;
+    const [excused, nodes] = [logMarks(history), nodesOf(history, { exits: [...crashes, ...earlier] })];
     const found = earlier.find(
       (line) =>
         !excused.has(line.node) &&
-        !isOfCrash(line, exits()) &&
-        !isKnownViolation(known, 'logs', stableLine(line.text, nodes)),
+        !isOfCrash(line, crashes) &&
+        !this.#isKnown('logs', stableLine(line.text, nodes)),
     );
     return found && `${found.node} logged a forbidden line`;
+  }
+
+  #isKnown(check: string, name: string): boolean {
+    return isKnownViolation(this.#test.plan.continueAfter ?? [], check, name);
   }
 }

@@ -2,14 +2,12 @@
 
 import type { Op } from '../../../checkers/history/operation.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { forbiddenPatterns } from '../../core/system-roles.ts';
 import { adds } from '../../facts/additions.ts';
 import { isHeldToRaft } from '../../facts/raft-roles.ts';
-import type { AssertionObserver } from '../observers/assertions/observe-assertions.ts';
 import type { Observers } from '../observers/observers.ts';
 import type { RunningTest } from '../state/running-test.ts';
 import { BreachWatch } from './watch-breaches.ts';
-import { hasInternalChecks, type Internals, InternalsWatch } from './watch-internals.ts';
+import { hasInternalChecks, InternalsWatch } from './watch-internals.ts';
 import { MajorityWatch } from './watch-majority.ts';
 
 export interface ViolationWatch {
@@ -30,7 +28,10 @@ export function watchViolations(test: RunningTest, { raft, status, assertions }:
   const hasRaftStop = plan.failFast === true && adds(summary, 'raft-stop');
   // In real time, an outage is never a violation.
   const owesService = summary.nodesAvailableWithMajority && traitsOf(summary.environment).hasVirtualTime;
-  const internals = watchInternals(test, assertions, options.samples);
+  const internals =
+    plan.failFast === true && hasInternalChecks(plan.system)
+      ? new InternalsWatch(test, { ...options, assertions: assertions.peek })
+      : undefined;
   const breaches = hasRaftStop && isHeldToRaft(summary) ? new BreachWatch({ ...options, raft }) : undefined;
   const majority = hasRaftStop && owesService ? new MajorityWatch(options) : undefined;
   return {
@@ -39,23 +40,4 @@ export function watchViolations(test: RunningTest, { raft, status, assertions }:
     },
     stop: () => breaches?.stop(),
   };
-}
-
-function watchInternals(
-  { plan, environment, state }: RunningTest,
-  assertions: AssertionObserver,
-  samples: Internals['samples'],
-): InternalsWatch | undefined {
-  if (plan.failFast !== true || !hasInternalChecks(plan.system)) return undefined;
-  return new InternalsWatch({
-    nodes: environment.nodes,
-    neverLogged: forbiddenPatterns(plan.system, plan.summary.nodes),
-    allow: plan.summary.allow ?? [],
-    known: plan.continueAfter ?? [],
-    history: () => state.history(),
-    samples,
-    exits: () => state.crashes,
-    assertions: assertions.peek,
-    onViolation: (sentence) => state.endForViolation(sentence),
-  });
 }
