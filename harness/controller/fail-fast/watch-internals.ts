@@ -16,9 +16,10 @@ import type { StatusLine } from '../../facts/status-lines.ts';
 import { logMarks } from '../../nemesis/files/log-marks.ts';
 import { invariantChecker, isOfCrash, nodesOf } from '../../verdict/live.ts';
 import { isKnownViolation } from '../../verdict/names.ts';
+import { GrowingFile } from '../observers/logs/growing-file.ts';
 import type { RunningTest } from '../state/running-test.ts';
-import { followLog } from './follow-log.ts';
 
+const maxReadBytes = 4 * 1024 * 1024;
 const minIntervalMs = 250;
 /** Each look reads the whole history, so a long run looks less often. */
 const intervalShare = 1 / 20;
@@ -49,7 +50,7 @@ export class InternalsWatch {
   readonly #logs: readonly {
     readonly node: string;
     readonly patterns: readonly RegExp[];
-    readonly readNewLines: () => readonly string[];
+    readonly log: GrowingFile;
   }[];
   /** The forbidden lines of the last look. They wait for one more, since they may be the start of a crash. */
   #suspects: readonly { readonly node: string; readonly text: string }[] = [];
@@ -63,7 +64,7 @@ export class InternalsWatch {
     const neverLogged = forbiddenPatterns(test.plan.system, test.plan.summary.nodes);
     this.#logs = test.environment.nodes.flatMap(({ name: node, logFiles }) => {
       const patterns = neverLogged.get(node);
-      return patterns ? logFiles.map((file) => ({ node, patterns, readNewLines: followLog(file) })) : [];
+      return patterns ? logFiles.map((file) => ({ node, patterns, log: new GrowingFile(file) })) : [];
     });
   }
 
@@ -99,8 +100,8 @@ export class InternalsWatch {
 
   #forbiddenLine(history: History): string | undefined {
     const earlier = this.#suspects;
-    this.#suspects = this.#logs.flatMap(({ node, patterns, readNewLines }) =>
-      readNewLines()
+    this.#suspects = this.#logs.flatMap(({ node, patterns, log }) =>
+      [...log.newLines(maxReadBytes)]
         .filter((text) => matchesAny(text, patterns))
         .map((text) => ({ node, text })),
     );

@@ -2,7 +2,12 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { followLog } from './follow-log.ts';
+import { GrowingFile } from './growing-file.ts';
+
+function followLog(file: string): () => readonly string[] {
+  const log = new GrowingFile(file);
+  return () => [...log.newLines(4 * 1024 * 1024)];
+}
 
 function newLog(): string {
   const directory = mkdtempSync(join(tmpdir(), 'follow-log-'));
