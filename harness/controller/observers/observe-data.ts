@@ -9,17 +9,16 @@ import { findSaveDirectory, type Observer } from './observer.ts';
 
 export function observeData(test: RunningTest): Observer {
   const { environment, state } = test;
-  let nodesWithoutFiles: readonly NodeName[] = [];
   return {
     async afterStop() {
       const directory = findSaveDirectory(test);
       if (directory === undefined) return;
-      nodesWithoutFiles = await findEmptyNodes(test);
+      const empty = await findEmptyNodes(test);
+      if (empty.length > 0) state.seen.nodesWithoutFiles = empty;
       const { crashes } = state;
       const crashed = environment.nodes.filter(({ name }) => crashes.some(({ node }) => node === name));
       await keepCrashedData(crashed, directory, (text) => state.observer.note?.(text));
     },
-    finish: async () => (nodesWithoutFiles.length > 0 ? { facts: { nodesWithoutFiles } } : {}),
   };
 }
 

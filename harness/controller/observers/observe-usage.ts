@@ -4,19 +4,20 @@ import { addedField } from '../../../checkers/history/added-calls.ts';
 import { defined } from '../../core/defined.ts';
 import { maskSecrets } from '../../core/secrets/known-secrets.ts';
 import { settingFacts } from '../../verdict/live.ts';
-import type { Observations } from '../state/run-state.ts';
 import type { RunningTest } from '../state/running-test.ts';
 import type { Observer } from './observer.ts';
 
 /** Its messages, and the commands that its nodes ran. */
-export function observeUsage({ plan, environment }: RunningTest): Observer {
-  return readAfterStop(() => {
-    const commandWords =
-      plan.environment.simulatesController === true
-        ? plan.system.commandWords().map((word) => maskSecrets(word))
-        : undefined;
-    return defined({ messageCounts: environment.messageCounts?.(), commandWords });
-  });
+export function observeUsage({ plan, environment, state }: RunningTest): Observer {
+  return {
+    async afterStop() {
+      const commandWords =
+        plan.environment.simulatesController === true
+          ? plan.system.commandWords().map((word) => maskSecrets(word))
+          : undefined;
+      Object.assign(state.seen, defined({ messageCounts: environment.messageCounts?.(), commandWords }));
+    },
+  };
 }
 
 /** The messages of the first failover, which count toward no threshold. */
@@ -37,20 +38,12 @@ export function observeFailoverMessages({ environment }: RunningTest): Observer 
 }
 
 /** The settings that its adapter has read. */
-export function observeSettings({ plan }: RunningTest): Observer {
-  return readAfterStop(() => {
-    // On a running cluster, declared settings are not part of the plan.
-    const reads = plan.summary.isAttached ? undefined : plan.system.readSettings?.();
-    return reads === undefined ? {} : settingFacts(plan, reads);
-  });
-}
-
-function readAfterStop(read: () => Observations): Observer {
-  let facts: Observations = {};
+export function observeSettings({ plan, state }: RunningTest): Observer {
   return {
     async afterStop() {
-      facts = read();
+      // On a running cluster, declared settings are not part of the plan.
+      const reads = plan.summary.isAttached ? undefined : plan.system.readSettings?.();
+      if (reads !== undefined) Object.assign(state.seen, settingFacts(plan, reads));
     },
-    finish: async () => ({ facts }),
   };
 }

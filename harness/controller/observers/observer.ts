@@ -22,7 +22,7 @@ export interface Observer {
   afterHeal?(): Promise<void>;
   /** The run has stopped waiting for its nodes, which still run. */
   beforeStop?(): Promise<void>;
-  /** The last chance to read from the nodes, since their environment is about to be removed. */
+  /** The last chance to read from the nodes, since their environment is about to be removed. It records its facts in the run's state. */
   afterStop?(): Promise<void>;
   /** The environment is gone, and the logs are complete. Returns what the verdict gets. */
   finish?(): Promise<Observed>;

@@ -13,17 +13,15 @@ export interface AssertionObserver extends Observer {
 export function observeAssertions(test: RunningTest): AssertionObserver {
   const { plan, environment, state } = test;
   const collector = new AssertionCollector(plan.system, environment.nodes);
-  let assertions: readonly Assertion[] = [];
   return {
     peek: () => collector.peek(),
     observe: (op) => collector.observe(op),
     async afterStop() {
       if (findSaveDirectory(test) === undefined) return;
       const collected = await collector.collect();
-      assertions = collected.assertions;
+      if (collected.assertions.length > 0) state.seen.assertions = collected.assertions;
       for (const message of collected.problems) state.problem('assertions', message);
       for (const message of collected.warnings) state.warn(message);
     },
-    finish: async () => (assertions.length > 0 ? { facts: { assertions } } : {}),
   };
 }
