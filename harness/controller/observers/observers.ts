@@ -8,7 +8,7 @@ import { observeLogs } from './logs/observe-logs.ts';
 import { observeData } from './observe-data.ts';
 import { observeFailoverMessages, observeSettings, observeUsage } from './observe-usage.ts';
 import type { Observer } from './observer.ts';
-import { RaftObserver } from './raft/raft-observer.ts';
+import { RaftWatch } from './raft/raft-watch.ts';
 import { slowingTimer } from './slowing-timer.ts';
 import { observeStatus, type StatusObserver } from './status/observe-status.ts';
 
@@ -16,7 +16,7 @@ import { observeStatus, type StatusObserver } from './status/observe-status.ts';
 export interface Observers extends Required<Omit<Observer, 'finish'>> {
   readonly status: StatusObserver;
   readonly assertions: AssertionObserver;
-  readonly raft: RaftObserver;
+  readonly raft: RaftWatch;
   /** Adds what they have seen to the run's state. */
   finish(): Promise<void>;
 }
@@ -26,7 +26,7 @@ export function createObservers(test: RunningTest): Observers {
   const slowing = test.plan.environment.systemCalls && slowingTimer(test.time);
   const status = observeStatus(test, slowing ?? test.time);
   const assertions = observeAssertions(test);
-  const raft = new RaftObserver(test);
+  const raft = new RaftWatch(test);
   // They are always called in this order, on which a simulated run depends.
   const all: readonly Observer[] = [
     slowing ?? {},

@@ -63,7 +63,7 @@ export interface Observations extends Facts {
 export interface Recordings {
   readonly leaderLines?: readonly LeaderLine[];
   readonly statusLines?: readonly StatusLine[] | undefined;
-  readonly raftRecording?: RaftRecording | undefined;
+  raftRecording?: RaftRecording | undefined;
 }
 
 /** What should have awaited an assertion that fails uncaught; undefined if the run has no assertions of the user's. */

@@ -1,8 +1,9 @@
-// Collects Raft's messages while a run lasts, and lets faults wait for one.
+// Collects Raft's messages while a run lasts, lets faults wait for one, and records them in raft.jsonl.gz.
 
 import type { Op } from '../../../../checkers/history/operation.ts';
 import type { RaftRecording } from '../../../../checkers/raft/events.ts';
-import type { Environment, NodeName } from '../../../core/environment.ts';
+import type { NodeName } from '../../../core/environment.ts';
+import { errorText } from '../../../core/error-text.ts';
 import type { LeaderClaim } from '../../../core/system.ts';
 import { elapsedMs, nanosPerMs } from '../../../core/time/clock.ts';
 import type { RunTime } from '../../../core/time/run-time.ts';
@@ -11,8 +12,10 @@ import { isHeldToRaft, type RaftClaim, type RaftRole, raftRoles } from '../../..
 import type { RecordedFacts } from '../../../facts/recorded-facts.ts';
 import { type AwaitMessage, awaitIntervalMs, type RaftMessages } from '../../../nemesis/raft-messages.ts';
 import { followLogs } from '../../../run-directory/raft/packing/merge-logs.ts';
+import { writeRaftRecording } from '../../../run-directory/raft/recording-file.ts';
 import type { Project } from '../../../traffic/protocol.ts';
-import type { TestPlan } from '../../state/test-plan.ts';
+import type { RunningTest } from '../../state/running-test.ts';
+import { findSaveDirectory, type Observer } from '../observer.ts';
 import { FileSource } from './file-source.ts';
 import type { MessageSource } from './message-source.ts';
 import { NetworkSource } from './network-source.ts';
@@ -24,23 +27,17 @@ const maxUnreadBytes = { atFirst: 1 << 20, later: 64 << 20 };
 
 const unusableMessage = 'a message could not be used';
 
-export interface WatchedRaft {
-  /** Undefined if no message of Raft was seen. */
-  readonly recording: RaftRecording | undefined;
-  readonly facts: Pick<RecordedFacts, 'raftUnseen' | 'raftObstacle'>;
-}
-
 function projectOf({ system: { folder, protoFiles } }: RaftRole): Project {
   return { directories: [...new Set([folder ?? process.cwd(), process.cwd()])], protoFiles };
 }
 
-export class RaftWatch implements RaftMessages {
+export class RaftWatch implements Observer, RaftMessages {
+  readonly #test: RunningTest;
   readonly #claim: RaftClaim;
   readonly #time: RunTime;
   readonly #tap: TrafficTap | undefined;
   readonly #network: NetworkSource | undefined;
   readonly #files: FileSource | undefined;
-  readonly #onError: (error: unknown) => void;
   /** Where the history begins on the environment's clock. */
   #origin: number | undefined;
   #nextReadAt = 0;
@@ -50,25 +47,21 @@ export class RaftWatch implements RaftMessages {
   #networkError: unknown;
   #final: RaftRecording | undefined;
 
-  /** `onError` is called for the first unusable message, at which the recording ends. */
-  constructor(
-    { system, summary }: Pick<TestPlan, 'system' | 'summary'>,
-    { nodes, trafficTap }: Environment,
-    time: RunTime,
-    onError: (error: unknown) => void,
-  ) {
+  constructor(test: RunningTest) {
+    const { plan, environment, time } = test;
+    const { system, summary } = plan;
+    const { nodes, trafficTap } = environment;
     const roles = raftRoles(system, summary.nodes);
+    this.#test = test;
     this.#claim = summary;
     this.#time = time;
-    this.#onError = onError;
     this.#isProbing = !isHeldToRaft(summary);
     this.#tap = roles.length > 0 && (!this.#isProbing || trafficTap?.isImmediate) ? trafficTap : undefined;
     this.#network = this.#tap && new NetworkSource(this.#tap, roles, projectOf);
     this.#files = summary.declaresRaft && new FileSource(nodes, roles, time);
   }
 
-  /** Must be called before the nodes start. */
-  async start(): Promise<void> {
+  async beforeStart(): Promise<void> {
     await this.#tap?.start(this.#isProbing ? maxUnreadBytes.atFirst : maxUnreadBytes.later);
     this.#tap?.onBacklog?.(() => this.#read());
   }
@@ -117,18 +110,36 @@ export class RaftWatch implements RaftMessages {
     return this.isLive ? this.#source()?.appends.leadersAmong(nodes, this.#time.now()) : undefined;
   }
 
+  beforeStop(): Promise<void> {
+    return this.#flush();
+  }
+
   /** Must be called while the nodes still run, if they do, so that the tap can look at their connections. */
-  async flush(): Promise<void> {
+  async #flush(): Promise<void> {
     if (this.#network?.cutOffReason === undefined) await this.#tap?.flush?.();
     this.#read();
   }
 
-  async readRest(): Promise<WatchedRaft> {
-    await this.flush();
+  async afterStop(): Promise<void> {
+    const { state } = this.#test;
+    const directory = findSaveDirectory(this.#test);
+    if (directory === undefined) return;
+    try {
+      await this.#readRest();
+      const recording = this.#final ?? this.recording();
+      Object.assign(state.seen, this.#facts());
+      state.recordings.raftRecording = recording;
+      if (recording !== undefined) writeRaftRecording(directory, recording);
+    } catch (error) {
+      reportError(this.#test, error);
+    }
+  }
+
+  async #readRest(): Promise<void> {
+    await this.#flush();
     if (!this.#hasFailed) await this.#files?.readRest().catch((error: unknown) => this.#fail(error));
     this.#files?.removeFiles();
     if (this.#networkError !== undefined && !this.#files?.hasMessages) this.#fail(this.#networkError);
-    return { recording: this.#final ?? this.recording(), facts: this.#facts() };
   }
 
   /** The messages so far, or up to where the recording was cut off; undefined if they are only seen with a delay. */
@@ -150,7 +161,7 @@ export class RaftWatch implements RaftMessages {
 
   /** Whether the tap has turned out to miss messages, or the nodes' files would take the place of this recording. */
   async mayBeReplaced({ source }: RaftRecording): Promise<boolean> {
-    await this.flush();
+    await this.#flush();
     return this.#source()?.name !== source || (await this.#files?.hasLinesInContainers()) === true;
   }
 
@@ -170,7 +181,7 @@ export class RaftWatch implements RaftMessages {
     return { source: name, events, ...(cutOffReason !== undefined && { isCutOff: true, cutOffReason }) };
   }
 
-  #facts(): WatchedRaft['facts'] {
+  #facts(): Pick<RecordedFacts, 'raftUnseen' | 'raftObstacle'> {
     if (!isHeldToRaft(this.#claim) || this.#files?.hasMessages) return {};
     if (this.#network === undefined)
       return { raftUnseen: 'this environment cannot see the traffic between nodes' };
@@ -203,9 +214,19 @@ export class RaftWatch implements RaftMessages {
     }
   }
 
+  /** The recording ends at the first unusable message. */
   #fail(error: unknown): void {
     this.#hasFailed = true;
     this.#network?.stop(unusableMessage);
-    this.#onError(error);
+    reportError(this.#test, error);
   }
+}
+
+function reportError({ plan, state }: RunningTest, error: unknown): void {
+  // Without the declaration, unusable messages change no verdict.
+  if (!plan.summary.declaresRaft)
+    return state.warn(`Raft's rules were not checked to the end: ${errorText(error)}`);
+  state.problem('Raft messages', error);
+  // The event whose observer found the error is not in the history yet.
+  if (state.currentStage === 'operations') queueMicrotask(() => state.end.forProblem());
 }
