@@ -1,5 +1,6 @@
 // Runs the calls of one thread, one at a time, on a client that is opened when first needed. Each call is one attempt.
 
+import { errorMessage } from '../../../checkers/error-message.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Client } from '../../core/system.ts';
 import type { Timers } from '../../core/time/run-time.ts';
@@ -95,7 +96,7 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
 
 function whyNotOpen(end: Exclude<AttemptEnd<Client>, { kind: 'done' }>): string {
   if (end.kind === 'timeout') return 'the client did not connect in time';
-  return end.error instanceof Error ? end.error.message : String(end.error);
+  return errorMessage(end.error);
 }
 
 export type DiscardedClients = ReturnType<typeof discardedClients>;

@@ -57,7 +57,7 @@ export function completionOf(call: Call, end: CallEnd, rules: ReplyRules = {}): 
   const completion =
     end.kind === 'timeout'
       ? timedOut(call, end)
-      : unknown(call, { code: 'exception', message: messageOf(end.error) });
+      : unknown(call, { code: 'exception', message: errorMessage(end.error) });
   return { completion, clientIsSpent: true };
 }
 
@@ -196,7 +196,7 @@ export const faultCutShort: Completion = {
 
 function faultOutcome(end: AttemptEnd<FaultOutcome>): FaultOutcome {
   if (end.kind === 'timeout') return { status: 'failed', reason: 'timeout', evidence: {} };
-  if (end.kind === 'threw') return { status: 'failed', reason: messageOf(end.error), evidence: {} };
+  if (end.kind === 'threw') return { status: 'failed', reason: errorMessage(end.error), evidence: {} };
   if (isFaultOutcome(end.value)) return end.value;
   return { status: 'failed', reason: `the nemesis returned ${shown(end.value)}`, evidence: {} };
 }
@@ -208,8 +208,4 @@ function isFaultOutcome(value: unknown): boolean {
 function asJson(outcome: FaultOutcome): Json {
   const { status, reason, evidence } = outcome;
   return { status, ...(reason === undefined ? {} : { reason }), evidence };
-}
-
-function messageOf(error: unknown): string {
-  return errorMessage(error);
 }
