@@ -1,6 +1,6 @@
 // A control run is the same test without faults. It shows which refusals and which slowness the load and the length of a run explain.
 
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CheckResult } from '../../checkers/checker.ts';
@@ -92,11 +92,7 @@ export type ControlRunner = (plan: TestPlan) => Promise<{ run: TestRun; director
 /** For a run that is not simulated. */
 export async function makeControlRun(plan: TestPlan, state: RunState, run: ControlRunner): Promise<Control> {
   const judged = state.judgedSoFar();
-  const directory = await mkdtemp(join(tmpdir(), 'faultline-control-'));
-  try {
-    const control = await run(controlPlan(plan, judged, directory));
-    return await takeControl(control.directory.path, control.run.result, state.directory.path);
-  } finally {
-    await rm(directory, { recursive: true, force: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'faultline-control-'));
+  const control = await run(controlPlan(plan, judged, directory.path));
+  return await takeControl(control.directory.path, control.run.result, state.directory.path);
 }

@@ -37,7 +37,7 @@ export class NodeLifecycle {
   readonly #supervisor: Supervisor | undefined;
   readonly #traffic = new Map<string, Link>();
   /** Present while a fault is being injected or healed. */
-  #faultCall: { readonly ended: Promise<void>; readonly end: () => void } | undefined;
+  #faultCall: PromiseWithResolvers<void> | undefined;
   #healedAt: number | undefined;
 
   constructor(run: Run, faults: Nemesis) {
@@ -57,7 +57,7 @@ export class NodeLifecycle {
       supervisor,
       conditionsOf: (node) => this.#conditionsOf(node),
       usedBy: (node) => this.#usedBy(node),
-      awaitFaultCall: () => this.#faultCall?.ended,
+      awaitFaultCall: () => this.#faultCall?.promise,
       isHealthy: async (node) => (await healthOf(node, context, state.end.signal)).isHealthy,
     });
   }
@@ -69,11 +69,8 @@ export class NodeLifecycle {
     if (this.#run.plan.system.roles !== undefined)
       for (const link of this.#run.context.environment.net.linksInUse?.() ?? [])
         this.#traffic.set(linkName(link), link);
-    this.#faultCall?.end();
-    this.#faultCall = undefined;
-    if (type !== 'invoke' || isWait(f)) return;
-    let end = (): void => {};
-    this.#faultCall = { ended: new Promise((resolve) => (end = resolve)), end };
+    this.#faultCall?.resolve();
+    this.#faultCall = type === 'invoke' && !isWait(f) ? Promise.withResolvers() : undefined;
   }
 
   /** Whether waiting for the node is pointless, because it has crashed or need not come back. */
@@ -104,7 +101,7 @@ export class NodeLifecycle {
   async finish(afterReturns: () => Promise<void>): Promise<void> {
     const { plan, state, exits, context, extraMs } = this.#run;
     const isCutShort = () => state.end.signal.aborted || state.problems.length > 0;
-    this.#faultCall?.end();
+    this.#faultCall?.resolve();
     if (plan.returnTimeoutMs !== undefined && !isCutShort()) {
       const cluster = {
         ...context,

@@ -44,12 +44,10 @@ export class RetriedErrors {
     );
     const isListed = ofCalls.some((each) => each.node === node && each.text === text);
     const all = [...(isListed ? [] : [{ node, text, rank: 0 }]), ...ofCalls];
-    const byKind = new Map<string, RetriedError>();
-    for (const each of all.toSorted((a, b) => (b.rank ?? 0) - (a.rank ?? 0))) {
-      const { text: first = each.text, nodes = [] } = byKind.get(kindOfError(each.text)) ?? {};
-      byKind.set(kindOfError(each.text), { text: first, nodes: [...new Set([...nodes, each.node])] });
-    }
-    return [...byKind.values()].slice(0, maxShown);
+    const ranked = all.toSorted((a, b) => (b.rank ?? 0) - (a.rank ?? 0));
+    return [...Map.groupBy(ranked, (each) => kindOfError(each.text)).values()]
+      .slice(0, maxShown)
+      .map((alike) => ({ text: alike[0]?.text ?? '', nodes: [...new Set(alike.map((each) => each.node))] }));
   }
 }
 

@@ -123,9 +123,7 @@ export class EarlyTimeouts {
 
   #laneOf(call: OpenCall): Lane {
     const name = `${this.#sideOf(call)} ${this.#kindOf(call)}`;
-    const lane = this.#lanes.get(name) ?? { waitMs: firstWaitMs };
-    this.#lanes.set(name, lane);
-    return lane;
+    return this.#lanes.getOrInsert(name, { waitMs: firstWaitMs });
   }
 
   #kindOf({ invocation }: OpenCall): 'read' | 'write' | undefined {

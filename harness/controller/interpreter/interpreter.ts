@@ -122,7 +122,7 @@ class Interpretation {
   #cancelFaultDeadline: Cancel | undefined;
   #faultWasCutShort = false;
   #turnIsScheduled = false;
-  #allEnded: () => void = () => {};
+  readonly #allEnded = Promise.withResolvers<void>();
   #completed = 0;
   #lateReplies = 0;
   #firstTime: number | undefined;
@@ -156,11 +156,9 @@ class Interpretation {
     const abort = () => this.#close('soon');
     signal.addEventListener('abort', abort, { once: true });
     this.#options.subscribe?.((news) => this.#notify(news));
-    await new Promise<void>((resolve) => {
-      this.#allEnded = resolve;
-      if (signal.aborted) abort();
-      else this.#soon();
-    });
+    if (signal.aborted) abort();
+    else this.#soon();
+    await this.#allEnded.promise;
     signal.removeEventListener('abort', abort);
     this.#cancelFaultDeadline?.();
     for (const worker of this.#workers) worker.discardClient();
@@ -372,6 +370,6 @@ class Interpretation {
   }
 
   #endWhenIdle(): void {
-    if (this.#open.size === 0) this.#allEnded();
+    if (this.#open.size === 0) this.#allEnded.resolve();
   }
 }

@@ -33,8 +33,7 @@ export class RefusedCalls {
     this.#invocations.delete(op.process);
     const kind = this.#kindOf(invocation);
     this.#streaks.record(`${invocation.node} ${kind}`, refusalCodes.includes(op.error?.code));
-    const accepting = this.#accepting.get(kind) ?? new Set();
-    this.#accepting.set(kind, accepting);
+    const accepting = this.#accepting.getOrInsert(kind, new Set());
     if (op.type === 'ok') accepting.add(invocation.node);
     else accepting.delete(invocation.node);
   }
