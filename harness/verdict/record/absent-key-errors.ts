@@ -63,8 +63,7 @@ function completedChanges(history: History): readonly Change[] {
   for (let index = 0; index < history.length; index++) {
     const [type, f, key] = [history.type(index), history.f(index), history.key(index)];
     if (history.isNemesis(index) || f === 'read') continue;
-    const calls = keys.get(key) ?? noCalls();
-    keys.set(key, calls);
+    const calls = keys.getOrInsertComputed(key, noCalls);
     const start = history.partner(index);
     if (type !== 'invoke')
       changes.push({ op: history.op(index), key: stateSince(start, calls, f === 'delete') });

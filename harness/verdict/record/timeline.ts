@@ -207,9 +207,7 @@ export class Timeline {
   /** The faults on the used nodes, on the links among them and their user, and those that delay the user itself. A fault that is still active never ends. */
   disruptions(user: NodeName, used: readonly NodeName[]): readonly Disruption[] {
     const key = JSON.stringify([user, used]);
-    const found = this.#disruptions.get(key) ?? this.#findDisruptions(user, used);
-    this.#disruptions.set(key, found);
-    return found;
+    return this.#disruptions.getOrInsertComputed(key, () => this.#findDisruptions(user, used));
   }
 
   #findDisruptions(user: NodeName, used: readonly NodeName[]): readonly Disruption[] {

@@ -60,8 +60,7 @@ export interface Period {
 }
 
 export function samplesByNode(samples: readonly StatusSample[]): readonly (readonly StatusSample[])[] {
-  const nodes = new Set(samples.map(({ node }) => node));
-  return Array.from(nodes, (name) => samples.filter(({ node }) => node === name));
+  return [...Map.groupBy(samples, ({ node }) => node).values()];
 }
 
 /** Also accepts the way that libraries print their enums: `StateLeader`, `RAFT_STATE_LEADER`, `Role::Leader`, `LEADING`. */
@@ -75,8 +74,7 @@ function* twoLeaders(samples: readonly StatusSample[]): Generator<BrokenInvarian
   for (const sample of samples) {
     const { term, node, time } = sample;
     if (term === undefined || !isLeader(sample) || reported.has(term)) continue;
-    const first = leaders.get(term) ?? sample;
-    leaders.set(term, first);
+    const first = leaders.getOrInsert(term, sample);
     if (first.node === node) continue;
     reported.add(term);
     const sentence = `two leaders in term ${term}: ${first.node} ${at(first)} and ${node} ${at(sample)}`;
@@ -89,8 +87,7 @@ function* divergences(samples: readonly StatusSample[]): Generator<BrokenInvaria
   for (const sample of samples) {
     const { hash, hashAt, node, time } = sample;
     if (hash === undefined || hashAt === undefined) continue;
-    const first = firsts.get(hashAt) ?? sample;
-    firsts.set(hashAt, first);
+    const first = firsts.getOrInsert(hashAt, sample);
     if (first.hash === hash) continue;
     const sentence = `states diverged at index ${hashAt}: ${first.node} had hash ${first.hash} ${at(first)}, and ${node} had ${hash} ${at(sample)}`;
     yield { invariant: 'diverged', sentence, node, time };

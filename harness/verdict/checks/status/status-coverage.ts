@@ -77,8 +77,7 @@ function hashes(samples: readonly StatusSample[]): Partial<StatusCoverage> {
   for (const sample of samples) {
     if (sample.hashAt === undefined) continue;
     const position = JSON.stringify([sample.group, sample.hashAt]);
-    const first = firsts.get(position) ?? sample;
-    firsts.set(position, first);
+    const first = firsts.getOrInsert(position, sample);
     if (first.node !== sample.node || first.incarnation !== sample.incarnation) compared.add(position);
   }
   if (compared.size > 0)

@@ -160,9 +160,7 @@ function disturbances(
       if (call.node === node && invokedAt(call) >= since) successes = call.type === 'ok' ? successes + 1 : 0;
       return successes === minSuccesses;
     };
-    const time = recoveries.get(`${node} ${since}`) ?? calls.find(isHealthy)?.time ?? Infinity;
-    recoveries.set(`${node} ${since}`, time);
-    return time;
+    return recoveries.getOrInsertComputed(`${node} ${since}`, () => calls.find(isHealthy)?.time ?? Infinity);
   };
   return (op) =>
     spans.findLast(({ from, to }) => from <= op.time && invokedAt(op) < recoveredAt(op.node, to))?.name;
