@@ -35,7 +35,7 @@ export class Exchanges {
     return messages.map((message) => {
       if (message.outline === undefined) return message;
       const origin = { method, label: labelPattern(payload.label ?? ''), ...(isResponse && { isResponse }) };
-      return Object.assign({}, message, { origin });
+      return { ...message, origin };
     });
   }
 
@@ -76,7 +76,7 @@ export class Exchanges {
     if (only.type === 'vote-reply' || only.type === 'append-reply') this.#postedReplies.add(familyOf(only));
     if (this.#open.size > maxOpenRequests) this.#open.delete(this.#open.keys().next().value as string);
     // A reply that is posted by itself answers an earlier exchange.
-    return isRequest(only) || only.type === 'other' ? [withId(only, id)] : messages;
+    return isRequest(only) || only.type === 'other' ? [{ ...only, id }] : messages;
   }
 
   /** etcd/raft has no calls, so a response is a receipt, or carries messages as a request does. */
@@ -96,13 +96,8 @@ export class Exchanges {
     if (only === undefined || messages.length > 1) return messages;
     if (request !== undefined && this.#postedReplies.has(familyOf(request)) && !('mayHoldEntries' in only))
       return [unrelated];
-    return request !== undefined || only.type === 'other' ? [withId(only, id)] : messages;
+    return request !== undefined || only.type === 'other' ? [{ ...only, id }] : messages;
   }
-}
-
-/** In Node.js 20, a spread that gains a member takes several times as long, and leaves garbage in the old generation. */
-function withId(message: RaftMessage, id: string): RaftMessage {
-  return Object.assign({}, message, { id });
 }
 
 function readResponse(

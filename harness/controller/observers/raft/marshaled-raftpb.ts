@@ -92,7 +92,7 @@ export class MarshaledRaftpb {
   marked(messages: readonly RaftMessage[]): readonly RaftMessage[] {
     if (this.#isConfirmed || !this.#isGuessing) return messages;
     this.#hasGuessed = true;
-    return messages.map((message) => Object.assign({}, message, { isGuess: true }));
+    return messages.map((message) => ({ ...message, isGuess: true }));
   }
 
   /** Must get all messages of the run in order, however they were read. */
