@@ -1,6 +1,5 @@
 // Checks that a Raft store serves reads without a write. Only a storm whose clients take turns withholds writes for long enough.
 
-import type { CheckResult } from '../../../../checkers/checker.ts';
 import { isStorm } from '../../../../checkers/faults/fault-spans.ts';
 import type { Op } from '../../../../checkers/history/operation.ts';
 import { isRead } from '../../../../checkers/history/reads.ts';
@@ -10,20 +9,12 @@ import { clientNodes } from '../../../core/roles.ts';
 import { nanosPerMs, nanosPerSecond } from '../../../core/time/clock.ts';
 import { isHeldToRaft } from '../../../facts/raft-roles.ts';
 import { stopStorm } from '../../../facts/storm-conditions.ts';
-import { excuseOutage } from '../../excuses/excuses.ts';
-import { allowedStall } from '../../excuses/outage-excuses.ts';
 import { idleReadsCheck, idleReadsSignature as signature } from '../../names/signatures.ts';
-import {
-  asOneCheck,
-  excusedEvent,
-  itemOfFailure,
-  nothingToSay,
-  type Outcome,
-} from '../../outcomes/outcome.ts';
+import { asOneCheck, nothingToSay, type Outcome } from '../../outcomes/outcome.ts';
 import { errorOf } from '../../record/call-errors.ts';
 import { type HealthyPeriod, healthyPeriods } from '../../record/healthy-periods.ts';
 import type { JudgedRun } from '../../record/judged-run.ts';
-import { askedNodes, mayYetBeExcused, minTimeoutMs } from './majority.ts';
+import { askedNodes, judgeUnserved, mayYetBeExcused, minTimeoutMs } from './majority.ts';
 
 interface Stall {
   readonly period: HealthyPeriod;
@@ -42,7 +33,12 @@ export function checkIdleReads(run: JudgedRun): Outcome {
   const timeoutNanos = Math.max(minTimeoutMs, plan.recoveryTimeoutMs) * nanosPerMs;
   const periods = healthyPeriods(run, 0).filter((period) => isInTurns(period, run));
   const [stall] = periods.flatMap((period) => stallAtEnd(period, timeoutNanos, run) ?? []);
-  if (stall !== undefined) return judgeStall(stall, run);
+  if (stall !== undefined)
+    return judgeUnserved(
+      idleReadsCheck,
+      { name: signature, sentence: stallText(stall), time: stall.to },
+      run,
+    );
   const count = periods.flatMap((period) =>
     opsIn(period, run).filter((op) => isServedRead(op, period)),
   ).length;
@@ -97,19 +93,6 @@ function writeAfter({ to, majority }: HealthyPeriod, { plan, timeline }: JudgedR
   return timeline
     .writesBetween(to, change?.index ?? timeline.history.length)
     .find(({ type, node = '' }) => type === 'ok' && majority.includes(node));
-}
-
-function judgeStall(stall: Stall, run: JudgedRun): Outcome {
-  const sentence = stallText(stall);
-  const ruling = excuseOutage({ nodes: [] }, run);
-  const events = excusedEvent(signature, sentence, ruling);
-  if (ruling?.id === allowedStall.id) return { items: events };
-  const item = itemOfFailure({ kind: 'check', name: idleReadsCheck }, sentence, ruling);
-  const violations = [{ name: signature, sentence, time: stall.to }];
-  const result: CheckResult = ruling
-    ? { validity: 'unknown', summary: item.detail }
-    : { validity: 'invalid', summary: sentence, violations };
-  return { parts: { [idleReadsCheck]: result }, items: [item, ...events] };
 }
 
 function stallText({ period, from, to, failures, write }: Stall): string {

@@ -1,6 +1,6 @@
 // Checks that a healthy majority acknowledges a write within the recovery timeout.
 
-import type { CheckResult } from '../../../../checkers/checker.ts';
+import type { CheckResult, NamedViolation } from '../../../../checkers/checker.ts';
 import { excused } from '../../../../checkers/excused-event.ts';
 import { liveness } from '../../../../checkers/faults/liveness.ts';
 import type { History } from '../../../../checkers/history/history.ts';
@@ -173,19 +173,30 @@ export function askedNodes(completion: Op): readonly (string | undefined)[] {
 
 /** `doubt` makes the outage unknown, unless the user has allowed it. */
 function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun, doubt?: Ruling): MajorityOutcome {
-  const sentence = outageText(outage);
+  const violation = { name: signature, sentence: outageText(outage), time: outage.from + timeoutNanos };
+  const outcome = judgeUnserved(majorityCheck, violation, run, doubt);
+  const stall = { nodes: outage.period.majority, from: outage.from, to: outage.to };
+  return outcome.parts === undefined ? outcome : { ...outcome, stall };
+}
+
+/** For a time in which a healthy majority did not serve. An allowed one is only listed. */
+export function judgeUnserved(
+  check: string,
+  violation: NamedViolation,
+  run: JudgedRun,
+  doubt?: Ruling,
+): Outcome {
+  const { name, sentence } = violation;
   const excuse = excuseOutage({ nodes: [] }, run);
   const ruling = excuse?.id === allowedStall.id ? excuse : (doubt ?? excuse);
-  const events = excusedEvent(signature, sentence, ruling);
+  const events = excusedEvent(name, sentence, ruling);
   // Unlike after a stall at the end of a run, everything else has been checked.
   if (ruling?.id === allowedStall.id) return { items: events };
-  const item = itemOfFailure({ kind: 'check', name: majorityCheck }, sentence, ruling);
-  const violations = [{ name: signature, sentence, time: outage.from + timeoutNanos }];
+  const item = itemOfFailure({ kind: 'check', name: check }, sentence, ruling);
   const result: CheckResult = ruling
     ? { validity: 'unknown', summary: item.detail }
-    : { validity: 'invalid', summary: sentence, violations };
-  const stall = { nodes: outage.period.majority, from: outage.from, to: outage.to };
-  return { parts: { [majorityCheck]: result }, items: [item, ...events], stall };
+    : { validity: 'invalid', summary: sentence, violations: [violation] };
+  return { parts: { [check]: result }, items: [item, ...events] };
 }
 
 function briefText({ period, from, to }: Outage): string {
