@@ -235,7 +235,7 @@ function timingOf(config: ResolvedConfig) {
 function recoveryOf({ config, workload }: Test): Pick<TestPlan, 'recovery' | 'returnTimeoutMs'> {
   const timeoutMs = config.recoveryTimeoutMs;
   return {
-    recovery: workload.progressCalls && { timeoutMs, writes: workload.progressCalls },
+    recovery: workload.progressCalls && { timeoutMs },
     returnTimeoutMs: timeoutMs,
   };
 }

@@ -67,8 +67,8 @@ export interface TestPlan {
   readonly failoverTimeoutMs?: number;
   /** How long to wait for a leader after the last heal. Default: one minute. */
   readonly leaderMs?: number;
-  /** Absent: the run does not wait for a stalled cluster. */
-  readonly recovery?: RecoveryPlan | undefined;
+  /** How soon after the last heal a write must succeed. Absent: the run does not wait for a stalled cluster. */
+  readonly recovery?: { readonly timeoutMs: number } | undefined;
   /** How soon after the last heal every node must be back, and each call be served as before. Absent: neither is checked. */
   readonly returnTimeoutMs?: number;
   /** The rules that the run broke, among those that only its environment can check. Called at the end, with any error that ended it. */
@@ -105,13 +105,6 @@ export interface TestPlan {
   readonly checkMemoryBytes: number;
   /** Root of the run directories. */
   readonly directory: string;
-}
-
-export interface RecoveryPlan {
-  /** How soon after the last heal a write must succeed. */
-  readonly timeoutMs: number;
-  /** The functions whose success counts as progress. */
-  readonly writes: readonly string[];
 }
 
 export interface RunObserver extends api.RunObserver {
