@@ -5,11 +5,12 @@ import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
+import type { Period } from '../../../../checkers/raft/stale-senders.ts';
 import { membershipCalls } from '../../../facts/membership-calls.ts';
 import { isSample, type StatusLine } from '../../../facts/status-lines.ts';
 import { invariants } from '../../names/signatures.ts';
 import { damagedNodes } from '../../record/damaged-nodes.ts';
-import { type BrokenInvariant, brokenInvariants, type Period } from './invariants.ts';
+import { type BrokenInvariant, brokenInvariants } from './invariants.ts';
 import { memberComparisons } from './member-invariant.ts';
 import { statusCoverage } from './status-coverage.ts';
 

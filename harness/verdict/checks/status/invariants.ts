@@ -1,5 +1,6 @@
 // The invariants of the internal state that nodes report, such as one leader per term.
 
+import type { Period } from '../../../../checkers/raft/stale-senders.ts';
 import { nanosPerSecond } from '../../../core/time/clock.ts';
 import type { StatusSample } from '../../../facts/status-lines.ts';
 
@@ -52,11 +53,6 @@ export function brokenInvariants(
       ...uncommittedApplies(own, isPartial ? Infinity : maxCommitIndex),
     ]),
   ].sort((a, b) => a.time - b.time);
-}
-
-export interface Period {
-  readonly from: number;
-  readonly to: number;
 }
 
 export function samplesByNode(samples: readonly StatusSample[]): readonly (readonly StatusSample[])[] {
