@@ -71,8 +71,7 @@ export function withDeletedKeys(values: ValueMode, stream: Stream): Wrapper {
       const rest = self.around(next.kept ?? self.inner, after);
       return marked({ kind: 'op', op: { time, thread, call }, rest }, 'deletes');
     },
-    update: (self, context, event) =>
-      self.around(self.inner.update(context, event), stateAfter(self.state, event)),
+    track: stateAfter,
   });
 }
 

@@ -50,8 +50,7 @@ export function furtherRounds(rounds: Rounds): Wrapper {
         const pauseMs = Math.max(pauseMsAfter(waitedMs), rounds.minPauseMs?.(final) ?? 0);
         return round === undefined ? exhausted : self.around(phases(sleep(pauseMs), round)).next(context);
       },
-      update: (self, context, event) =>
-        self.around(self.inner.update(context, event), remember(self.state, event, rounds)),
+      track: (state, event) => remember(state, event, rounds),
     },
   );
 }

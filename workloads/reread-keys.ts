@@ -35,8 +35,7 @@ export function rereading(prefix: string, stream: Stream): Wrapper {
         const call = { ...next.op.call, key: keyOfRead(self.state, next.op.call.key ?? '') };
         return self.pass(next, { ...self.state, reads: self.state.reads + 1 }, { ...next.op, call });
       },
-      update: (self, context, event) =>
-        self.around(self.inner.update(context, event), stateAfter(self.state, event, prefix)),
+      track: (state, event) => stateAfter(state, event, prefix),
     },
   );
 }

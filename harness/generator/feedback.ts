@@ -47,8 +47,7 @@ export function concurrencyLimit(count: number): Wrapper {
       const next = self.inner.next(context);
       return self.pass(next, [...self.state, ...callerOf(next, context)]);
     },
-    update: (self, context, event) =>
-      self.around(self.inner.update(context, event), stillOpen(self.state, event)),
+    track: stillOpen,
   });
 }
 

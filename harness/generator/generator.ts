@@ -35,7 +35,9 @@ export function rewrap(next: Next, onKept: Wrapper, onRest: Wrapper = onKept): N
 /** A wrapper's behavior. `State` is its private state, such as the number of remaining calls. */
 interface Behaviour<State> {
   readonly next: (self: Wrapped<State>, context: Context) => Next;
-  /** By default the inner generator is updated. */
+  /** The state after an event. By default it stays the same. */
+  readonly track?: (state: State, event: Op, context: Context) => State;
+  /** By default the inner generator is updated, and the state is tracked. */
   readonly update?: (self: Wrapped<State>, context: Context, event: Op) => OpGenerator;
 }
 
@@ -55,10 +57,10 @@ export class Wrapped<State> implements OpGenerator {
   }
 
   update(context: Context, event: Op): OpGenerator {
-    const { update } = this.behaviour;
-    return update === undefined
-      ? this.around(this.inner.update(context, event))
-      : update(this, context, event);
+    const { update, track } = this.behaviour;
+    if (update !== undefined) return update(this, context, event);
+    const inner = this.inner.update(context, event);
+    return this.around(inner, track?.(this.state, event, context));
   }
 
   /** Returns the same object if nothing changed, which lets outer generators skip work. */

@@ -89,8 +89,7 @@ export function awaitingWrites(options: WaitOptions): Wrapper {
           ? self.around(next.rest, { ...self.state, wait: undefined }).next(context)
           : pending(self.around(next.kept ?? self.inner, { ...self.state, wait }), wait.deadline);
       },
-      update: (self, context, event) =>
-        self.around(self.inner.update(context, event), stateAfter(self.state, event, options)),
+      track: (state, event) => stateAfter(state, event, options),
     },
   );
 }

@@ -149,8 +149,7 @@ export function quietDuringOutages(bands: readonly FaultBand[]): Wrapper {
     {
       next: (self, context) =>
         context.time < self.state.due ? pending(self, self.state.due) : self.pass(self.inner.next(context)),
-      update: (self, context, event) =>
-        self.around(self.inner.update(context, event), track(self.state, event)),
+      track,
     },
   );
 }

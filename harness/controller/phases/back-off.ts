@@ -19,12 +19,11 @@ export const backingOff: Wrapper = wrapper(
       const due = lastCallAt + Math.round(ms * gapShare) * nanosPerMs;
       return ms > fullRateMs && context.time < due ? pending(self, due) : self.pass(self.inner.next(context));
     },
-    update(self, context, event) {
-      const lastCallAt = event.type === 'invoke' ? event.time : self.state.lastCallAt;
+    track(state, event) {
+      const lastCallAt = event.type === 'invoke' ? event.time : state.lastCallAt;
       // Closing laps have their own pauses.
       const successAt = event.f === awaitRecoveryCall ? Infinity : event.type === 'ok' ? event.time : 0;
-      const lastSuccessAt = Math.max(self.state.lastSuccessAt, successAt);
-      return self.around(self.inner.update(context, event), { lastCallAt, lastSuccessAt });
+      return { lastCallAt, lastSuccessAt: Math.max(state.lastSuccessAt, successAt) };
     },
   },
 );

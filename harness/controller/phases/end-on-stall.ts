@@ -42,11 +42,7 @@ export function recoveringOnStall(options: StallOptions, recovery: OpGenerator):
         return context.time < deadline ? pending(self, deadline) : recovery.next(context);
       },
       // A wait counts from the context's time, which may be rounded down from the event's.
-      update: (self, context, event) =>
-        self.around(
-          self.inner.update(context, event),
-          progressAfter(self.state, event, context.time, options),
-        ),
+      track: (state, event, context) => progressAfter(state, event, context.time, options),
     },
   );
 }
@@ -69,8 +65,7 @@ type Service = 'serving' | 'silent' | 'down' | 'ended';
 /** Leaves out the calls of the final phase if the recovery has failed without a single answer. Needs the events of all threads. */
 export const endingIfSilent: Wrapper = wrapper<Service>('serving', {
   next: (self, context) => (self.state === 'ended' ? exhausted : self.pass(self.inner.next(context))),
-  update: (self, context, event) =>
-    self.around(self.inner.update(context, event), serviceAfter(self.state, event)),
+  track: serviceAfter,
 });
 
 function serviceAfter(service: Service, { process, type, f, value }: Op): Service {

@@ -93,10 +93,7 @@ function whileSucceeding(timeoutMs: () => number): Wrapper {
       if (context.time >= since + timeoutMs() * nanosPerMs) return exhausted;
       return self.pass(self.inner.next(context), since);
     },
-    update(self, context, event) {
-      const hasSucceeded = self.state !== undefined && event.type === 'ok';
-      return self.around(self.inner.update(context, event), hasSucceeded ? event.time : self.state);
-    },
+    track: (since, { type, time }) => (since !== undefined && type === 'ok' ? time : since),
   });
 }
 

@@ -23,8 +23,7 @@ export const markingFailover: Wrapper = wrapper(undisturbed, {
     const isDisturbed = next.kind === 'op' && context.time < until && unserved.includes(next.op.thread);
     return isDisturbed ? marked(next, 'failover') : next;
   },
-  update: (self, context, event) =>
-    self.around(self.inner.update(context, event), disturbanceAfter(self.state, event, context)),
+  track: disturbanceAfter,
 });
 
 function disturbanceAfter(

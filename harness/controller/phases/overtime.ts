@@ -41,10 +41,8 @@ export function withOvertime(overtime: Overtime): Wrapper {
       const state = deadline === self.state.deadline ? self.state : { ...self.state, deadline };
       return pending(self.around(self.inner, state), deadline);
     },
-    update(self, context, event) {
-      const track = event.process === 'nemesis' ? trackNemesis : trackClient;
-      return self.around(self.inner.update(context, event), track(self.state, event, overtime));
-    },
+    track: (state, event) =>
+      event.process === 'nemesis' ? trackNemesis(state, event, overtime) : trackClient(state, event),
   });
 }
 

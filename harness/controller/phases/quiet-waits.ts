@@ -31,8 +31,7 @@ export function quietInWaits(options: Options): Wrapper {
     {
       next: (self, context) =>
         context.time < self.state.due ? pending(self, self.state.due) : self.pass(self.inner.next(context)),
-      update: (self, context, event) =>
-        self.around(self.inner.update(context, event), waitAfter(self.state, event, options)),
+      track: (state, event) => waitAfter(state, event, options),
     },
   );
 }

@@ -32,8 +32,7 @@ export function clientsWaitForResume(nodeOf: (thread: number) => NodeName): Wrap
       if (free.every((thread) => thread === 'nemesis')) return pending(self, Infinity);
       return self.pass(self.inner.next({ ...context, free }));
     },
-    update: (self, context, event) =>
-      self.around(self.inner.update(context, event), pausedAfter(self.state, event)),
+    track: pausedAfter,
   });
 }
 
