@@ -1,12 +1,11 @@
 // What large values add to a run's result: whether any were checked, and their sizes in each violation.
 
 import { type Goal, met } from '../../../../checkers/checklist.ts';
-import { type UncheckedItem, unchecked } from '../../../../checkers/unchecked-item.ts';
 import { sizesClause, triedSizesIn } from '../../../facts/large-values/large-calls.ts';
 import { searchAfter, startSearch } from '../../../facts/large-values/size-search.ts';
 import type { Outcome } from '../../outcomes/outcome.ts';
 import type { JudgedRun } from '../../record/judged-run.ts';
-import { acceptedText, type Gap, gapsIn, largeValuesName } from './large-gaps.ts';
+import { acceptedText, gapsIn, largeValuesName } from './large-gaps.ts';
 
 const largeValuesGoal: Goal = { kind: 'situation', name: largeValuesName };
 
@@ -23,11 +22,5 @@ export function checkLargeValues({ plan, timeline, isPartial }: JudgedRun, earli
   const evidence = { count: verified, unit: 'checked-operations' } as const;
   const shown = verified > 0 ? [met(largeValuesGoal, acceptedText(tried.largest), evidence)] : [];
   const gaps = isPartial ? [] : gapsIn(tried, [...timeline.history].reduce(searchAfter, start));
-  return { items: [...shown, ...gaps.map(itemOf)], context };
-}
-
-/** The error comes last, since reports shorten a long reason. */
-function itemOf({ subject, fact, advice, lastError }: Gap): UncheckedItem {
-  const why = `${fact}; ${advice}${lastError === undefined ? '' : `; the last error was: ${lastError}`}`;
-  return unchecked({ level: 'warning', name: subject, why });
+  return { items: [...shown, ...gaps], context };
 }
