@@ -124,6 +124,6 @@ test('the limit leaves each node some messages, even if its clock is ahead', () 
   for (const node of ['n1', 'n2']) write(line({ to: 'n3', time: beganMs }).repeat(200), node);
   write(line({ to: 'n1', time: beganMs + 5_000 }).repeat(200), 'n3');
   source.read();
-  expect(source.isCutOff).toBe(true);
+  expect(source.cutOffReason).toBeDefined();
   expect(names.map((name) => transfers().filter(({ node }) => node === name).length)).toEqual([50, 49, 4]);
 });

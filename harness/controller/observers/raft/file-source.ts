@@ -33,7 +33,7 @@ type Clocks = Pick<RunTime, 'now' | 'wallMs'>;
 export class FileSource implements MessageSource {
   readonly name = 'files';
   readonly appends = new AppendEvidence();
-  isCutOff = false;
+  cutOffReason: string | undefined;
   hasMessages = false;
   readonly #time: Clocks;
   readonly #writers: readonly Writer[];
@@ -57,10 +57,6 @@ export class FileSource implements MessageSource {
           items: 0,
         })),
     );
-  }
-
-  get cutOffReason(): string | undefined {
-    return this.isCutOff ? reachedLimit : undefined;
   }
 
   events(origin: number): Iterable<RaftEvent> {
@@ -103,7 +99,7 @@ export class FileSource implements MessageSource {
   }
 
   #takeLines(): void {
-    if (this.isCutOff) return;
+    if (this.cutOffReason !== undefined) return;
     const readTime = { now: this.#time.now(), wallMs: this.#time.wallMs() };
     let failure: Error | undefined;
     for (let writer = this.#nextWriter(); writer !== undefined; writer = this.#nextWriter()) {
@@ -135,7 +131,7 @@ export class FileSource implements MessageSource {
       writer.unread = undefined;
     } else if (this.#items > this.#maxItems && hasShare) {
       writer.unread = undefined;
-      this.isCutOff = true;
+      this.cutOffReason = reachedLimit;
     } else {
       for (const event of writer.reader.read(line.value, readTime)) this.#record(writer, event);
     }
