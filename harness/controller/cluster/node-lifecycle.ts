@@ -13,16 +13,11 @@ import type { Nemesis } from '../../nemesis/nemesis.ts';
 import { type Supervisor, superviseNodes } from '../../nemesis/process/restart-crashed.ts';
 import { faultNeeds } from '../../nemesis/registry.ts';
 import { excuseOutage } from '../../verdict/live.ts';
-import type { RunState } from '../state/run-state.ts';
-import type { TestPlan } from '../state/test-plan.ts';
 import { awaitReturns } from './await-returns.ts';
-import type { ExitWatch } from './exit-watch.ts';
+import type { Cluster } from './cluster.ts';
 import { usedNodes } from './used-nodes.ts';
 
-interface Run {
-  readonly plan: TestPlan;
-  readonly state: RunState;
-  readonly exits: ExitWatch;
+interface Run extends Cluster {
   readonly context: FaultContext;
   /** The clock of the history. */
   readonly clock: Clock;
