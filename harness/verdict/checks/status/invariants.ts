@@ -1,5 +1,6 @@
 // The invariants of the internal state that nodes report, such as one leader per term.
 
+import type { Period } from '../../../../checkers/raft/stale-senders.ts';
 import { nanosPerSecond } from '../../../core/time/clock.ts';
 import type { StatusSample } from '../../../facts/status-lines.ts';
 
@@ -54,14 +55,8 @@ export function brokenInvariants(
   ].sort((a, b) => a.time - b.time);
 }
 
-export interface Period {
-  readonly from: number;
-  readonly to: number;
-}
-
 export function samplesByNode(samples: readonly StatusSample[]): readonly (readonly StatusSample[])[] {
-  const nodes = new Set(samples.map(({ node }) => node));
-  return Array.from(nodes, (name) => samples.filter(({ node }) => node === name));
+  return [...Map.groupBy(samples, ({ node }) => node).values()];
 }
 
 /** Also accepts the way that libraries print their enums: `StateLeader`, `RAFT_STATE_LEADER`, `Role::Leader`, `LEADING`. */
@@ -75,8 +70,7 @@ function* twoLeaders(samples: readonly StatusSample[]): Generator<BrokenInvarian
   for (const sample of samples) {
     const { term, node, time } = sample;
     if (term === undefined || !isLeader(sample) || reported.has(term)) continue;
-    const first = leaders.get(term) ?? sample;
-    leaders.set(term, first);
+    const first = leaders.getOrInsert(term, sample);
     if (first.node === node) continue;
     reported.add(term);
     const sentence = `two leaders in term ${term}: ${first.node} ${at(first)} and ${node} ${at(sample)}`;
@@ -89,8 +83,7 @@ function* divergences(samples: readonly StatusSample[]): Generator<BrokenInvaria
   for (const sample of samples) {
     const { hash, hashAt, node, time } = sample;
     if (hash === undefined || hashAt === undefined) continue;
-    const first = firsts.get(hashAt) ?? sample;
-    firsts.set(hashAt, first);
+    const first = firsts.getOrInsert(hashAt, sample);
     if (first.hash === hash) continue;
     const sentence = `states diverged at index ${hashAt}: ${first.node} had hash ${first.hash} ${at(first)}, and ${node} had ${hash} ${at(sample)}`;
     yield { invariant: 'diverged', sentence, node, time };
