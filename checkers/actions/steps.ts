@@ -61,6 +61,9 @@ export const unrecognizedErrorCode = 'unrecognized-error';
 /** The error code of a call whose assertion received an outage error, as `equal(reply.status, 200)` does with a 503. */
 export const assertedOutageCode = 'asserted-outage';
 
+/** The error code of a call whose error is an outage only because the adapter lists it in `outageErrors`. */
+export const listedOutageCode = 'listed-outage';
+
 /** The last call of a run in which calls have timed out. It waits for their functions to end. */
 export const awaitUnfinishedCall = '(wait for unfinished calls)';
 

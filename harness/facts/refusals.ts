@@ -1,12 +1,18 @@
 // Reads from the outcome of a call which nodes have refused it. Pure.
 
-import { assertedOutageCode } from '../../checkers/actions/steps.ts';
+import { assertedOutageCode, listedOutageCode } from '../../checkers/actions/steps.ts';
 import { isAnsweredNo } from '../../checkers/history/answers-no.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { NodeName } from '../core/environment.ts';
 
 /** Many adapters list no definite errors, so a follower's "not the leader" is an ordinary error. */
-const refusalCodes: readonly unknown[] = ['refused', 'not-acknowledged', 'store-error', assertedOutageCode];
+const refusalCodes: readonly unknown[] = [
+  'refused',
+  'not-acknowledged',
+  'store-error',
+  assertedOutageCode,
+  listedOutageCode,
+];
 
 /** The member of a timeout's `ext` with the nodes that had refused the call before its last node got it. */
 export const passedOnField = 'passedOnBy';

@@ -31,7 +31,7 @@ it.each<[MemoryKvOptions, RegExp]>([
   [{ versions: 'etags', calls: ['get', 'create'] }, /; no read was stale\./],
   [{ calls: ['put', 'watch'] }, /; revisions never decreased and \d+ watches delivered/],
 ])('a correct store is valid, and the verdict claims what was checked: %j', async (options, claim) => {
-  const text = verdictText(await runOn(memoryKv(options)));
+  const text = verdictText(await runOn(memoryKv(options), { backgroundErrors: ['the reply was lost'] }));
   expect(text).toMatch(/^VALID: .*\nEach key is linearizable/);
   expect(text).toMatch(claim);
 });

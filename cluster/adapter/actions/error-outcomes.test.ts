@@ -81,8 +81,8 @@ it('knows the outages that an adapter lists, also as causes and inside assertion
   const busy = Object.assign(new Error('slow down'), { status: 429 });
   const errors = [busy, new Error('failed', { cause: busy }), thrownBy(() => assert.ifError(busy))];
   expect(errors.map((error) => kindOf(error, { outageErrors: [429] }))).toEqual([
-    'store-error',
-    'store-error',
+    'listed-outage',
+    'listed-outage',
     'asserted-outage',
   ]);
   expect(errors.map((error) => kindOf(error, { outageErrors: [428] }))).toEqual(
@@ -104,7 +104,10 @@ it("knows a status in a Node.js response, and nginx's words for 503", () => {
 
 it('knows a listed status that is only in the message, but no other number', () => {
   const errors = [new Error('HTTP 429'), new Error('order 429 is gone')];
-  expect(errors.map((error) => kindOf(error, { outageErrors: [429] }))).toEqual(['store-error', 'violation']);
+  expect(errors.map((error) => kindOf(error, { outageErrors: [429] }))).toEqual([
+    'listed-outage',
+    'violation',
+  ]);
 });
 
 it('tells a comparison of HTTP statuses from one of counts', () => {

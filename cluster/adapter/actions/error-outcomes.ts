@@ -3,6 +3,7 @@
 import {
   assertedOutageCode,
   invalidReplyCode,
+  listedOutageCode,
   type Step,
   stepText,
   testBugCode,
@@ -42,7 +43,10 @@ export function outcomeOfError(
     return { type: 'fail', error: { code: 'refused', message } };
   const wrapsOutage = causes(error).some((each) => isFailedAssertion(each) && isAboutOutage(each, isOutage));
   if (wrapsOutage && !hasTimedOut) return { type: 'info', error: { code: assertedOutageCode, message } };
-  if (hasTimedOut || isOutage(error)) return { type: 'info', error: { code: 'store-error', message } };
+  if (hasTimedOut || isOutage(error)) {
+    const isUsual = hasTimedOut || isOutageError(error);
+    return { type: 'info', error: { code: isUsual ? 'store-error' : listedOutageCode, message } };
+  }
   // A test program names its own violations.
   if (outageErrors !== undefined && step.isCommand !== true && !causes(error).some(hidesRejection))
     return { type: 'ok', value: { failure: failureOfError(error) } };

@@ -24,7 +24,13 @@ export type StoreOutcome = Outcome & {
 type Open = (at: StoreNode, signal: AbortSignal) => Promise<Client>;
 
 /** Errors which mean that a call had no effect because of the node, rather than the call itself. */
-const ofNode: readonly string[] = ['refused', 'store-error', 'not-acknowledged', 'no-client'];
+const ofNode: readonly string[] = [
+  'refused',
+  'store-error',
+  'listed-outage',
+  'not-acknowledged',
+  'no-client',
+];
 
 /**
  * A call reaches each node at most once. It starts at `nodes[0]`, so that its answers are tested too. While that node keeps refusing

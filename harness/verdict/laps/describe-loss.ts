@@ -16,6 +16,8 @@ export function describeLoss({ of, example, others = [], failures, calls }: Loss
     .map((call) => `, or: ${errorOf(call)}`)
     .join('');
   const mayBeRefusal = example.ending === 'error' && isReply(example);
-  const advice = mayBeRefusal ? '; if the store refuses them by design, list that error in `definite`' : '';
+  const advice = mayBeRefusal
+    ? '; if the store refuses them by design, and they have no effect, list that error in `definite`'
+    : '';
   return `${when}, ${failures} of ${calls} ${subject} ${how}${besides}${advice}`;
 }

@@ -16,6 +16,7 @@ export const outcomes: Record<string, (index: number) => Pick<Op, 'type' | 'erro
   '-': () => error('HTTP 503'),
   '!': () => error('HTTP 500'),
   x: () => ({ type: 'fail', error: { code: 'refused', message: 'a key has changed' } }),
+  c: () => error('HTTP 409: write conflict'),
   p: () => error('412 Precondition Failed'),
   '?': () => ({ type: 'info', error: { code: 'timeout' } }),
   '>': () => ({ type: 'info', error: { code: 'timeout' }, node: 'b' }),
@@ -52,10 +53,14 @@ export const nemesis = (f: string, value?: string) =>
 /** A lap has a word for each node, with the outcomes of its 24 calls. The part after a `|` repeats. */
 export function lap(words: string, offset: number) {
   return Array.from({ length: 24 }, (_, turn) =>
-    words.split(' ').flatMap((word, client) => {
+    words.split(' ').flatMap((word, client, all) => {
       const [first = '', rest = ''] = word.includes('|') ? word.split('|') : ['', word];
       const sign = first[turn] ?? rest[(turn - first.length) % rest.length] ?? '';
-      const call = { process: client + 2 * (offset + turn), f: 'buy', node: nodes[client] ?? '' };
+      const call = {
+        process: client + Math.max(2, all.length) * (offset + turn),
+        f: 'buy',
+        node: 'abc'[client] ?? '',
+      };
       return [
         { ...call, type: 'invoke' as const },
         { ...call, type: 'ok' as const, ...outcomes[sign]?.(offset + turn) },

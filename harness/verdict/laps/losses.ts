@@ -1,11 +1,18 @@
 // Finds the calls that a system which is left alone leaves without an answer too often.
 
+import { nanosPerMs } from '../../core/time/clock.ts';
 import type { UsualCalls } from '../../facts/recorded-facts.ts';
-import { errorKind } from '../record/call-errors.ts';
+import { errorKind, errorOf } from '../record/call-errors.ts';
 import { kindOfCall, serviceOf } from '../record/ended-calls.ts';
 import type { JudgedRun } from '../record/judged-run.ts';
 import { type CountedCall, isAnswered } from './read-laps.ts';
 import { isClearlyOver, isOver, maxErrorShare, maxRefusedShare, type Share } from './shares.ts';
+
+/** How a node that does not lead turns a call away. */
+const standbyWords =
+  /leader|primary|master|follower|standby|replica|secondary|passive|read.?only|redirect|moved|unavailable|returned false|\b(?:30[78]|421|503)\b/i;
+/** A node may fail calls while it drains or dies, and its exit may be noticed a second late. */
+const dyingNanos = 2_000 * nanosPerMs;
 
 /** A kind of call, a node, or a kind of call on one node, with the share of its calls that ended as `example` did. */
 export interface Loss extends Share {
@@ -18,7 +25,7 @@ export interface Loss extends Share {
 
 /** The errors that the adapter does not declare. They have one limit, whatever the warm-up showed. */
 export function frequentErrors(calls: readonly CountedCall[], run: JudgedRun): readonly Loss[] {
-  const counted = withoutExits(ofServingNodes(calls), run);
+  const counted = withoutExits(withoutStandbys(calls), run);
   return [
     ...lossesOf('kind', Map.groupBy(counted, kindOfCall), 'error'),
     ...lossesOf(
@@ -76,15 +83,25 @@ export function ofServingNodes(
   return calls.filter((call) => serving.has(serviceOf(call)));
 }
 
-/** An accepted or excused exit costs each client the calls between its last answer before the exit and its first one after. */
+/** A node that answers none of a kind of call may be a standby. If several others answer, no leader explains that, and its reply must. */
+function withoutStandbys(calls: readonly CountedCall[]): readonly CountedCall[] {
+  const serving = servicesIn(calls);
+  const answered = [...Map.groupBy(calls.filter(isAnswered), kindOfCall)];
+  const shared = answered.flatMap(([kind, own]) => (servicesIn(own).size > 1 ? kind : []));
+  const isBroken = (call: CountedCall): boolean =>
+    shared.includes(kindOfCall(call)) && call.ending === 'error' && !standbyWords.test(errorOf(call));
+  return calls.filter((call) => serving.has(serviceOf(call)) || isBroken(call));
+}
+
+/** An accepted or excused exit costs each client the calls from just before it until the client's next answer. */
 function withoutExits(calls: readonly CountedCall[], { exits, plan }: JudgedRun): readonly CountedCall[] {
   const clientOf = ({ process }: CountedCall): number => Number(process) % (plan.concurrency ?? 1);
   const byClient = Map.groupBy(calls, (call) => `${clientOf(call)} ${kindOfCall(call)}`);
-  const start = Math.min(...calls.map(({ time, nanos }) => time - nanos));
+  const start = (calls[0]?.time ?? 0) - dyingNanos;
   const times = exits.flatMap(({ at = -Infinity }) => (at < start ? [] : at));
   const lost = [...byClient.values()].flatMap((own) =>
     times.flatMap((at) => {
-      const before = own.findLastIndex((call) => isAnswered(call) && call.time < at);
+      const before = own.findLastIndex((call) => call.time < (isAnswered(call) ? at : at - dyingNanos));
       const after = own.findIndex((call) => isAnswered(call) && call.time >= at);
       return own.slice(before + 1, after === -1 ? Infinity : after);
     }),

@@ -27,6 +27,7 @@ it.each([
   ['a node refuses far more calls than before', '+++++x +++++x', '+xxx +xxx', 'a: a key has changed'],
   ['refusals double', '+++++++++++x +++++++++++x', '+++++x +++++x', ''],
   ['preconditions fail as they did before', '++p +', '+p+ +', ''],
+  ['undeclared conflicts are as frequent as before', '++c +', '+c+ +', ''],
   ['one call in 48 times out', '+ +', `${'+'.repeat(23)}? +`, ''],
   ['a rare error becomes frequent', '+++!|+ +', '+!!! +', 'a: HTTP 500'],
   ['one mishap before the faults excuses no steady errors', '+++!|+ +', '+++! +', 'a: HTTP 500'],
@@ -68,6 +69,15 @@ it.each<[string, string, string, More, string]>([
   expect(shortfall(opening, closing, more)).toBe(expected);
 });
 
+it.each([
+  ['fails beside two that serve', '+ + !', 'c: HTTP 500'],
+  ['times out beside them', '+ + ?', 'c: timeout'],
+  ['is unavailable beside them, as a standby is', '+ + -', ''],
+  ['fails beside the only one that serves, as a follower may', '+ ! !', ''],
+])('a node that always %s', (_, words, expected) => {
+  expect(shortfall(words, words, { plan: { nodes: ['a', 'b', 'c'], concurrency: 3 } })).toBe(expected);
+});
+
 it('charges a timeout to the node that was tried last', () => {
   expect(shortfall('+ +', '+> +')).toBe('b: timeout');
 });
@@ -85,6 +95,9 @@ it('leaves out the errors around an exit, and no others', () => {
   expect(shortfall('+ +', `${restarting} +`)).toBe('a: HTTP 500');
   expect(shortfall('+ +', `${restarting} +`, { exits })).toBe('');
   expect(shortfall('+ +', `${restarting} +!`, { exits })).toBe('b: HTTP 500');
+  // The errors began long before each exit.
+  const seconds = exits.map(({ at = 0 }) => ({ ...exit, at: (at + 16) * 1e9 }));
+  expect(shortfall('+ +', `${restarting} +`, { exits: seconds, nanosPerEvent: 1e9 })).toBe('a: HTTP 500');
   expect(shortfall('+ +', '! +', { exits })).toBe('a: HTTP 500');
 });
 

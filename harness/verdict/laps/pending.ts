@@ -57,11 +57,14 @@ export function pendingSince(from: number, lap: Lap, run: JudgedRun): Pending {
     const isOfRole = ({ node }: Ended): boolean => nodes.includes(node);
     return silentServices(recent.filter(isOfRole), warmUp.filter(isOfRole));
   });
+  const others = recent.filter(
+    (call) => !silent.some(({ example }) => serviceOf(example) === serviceOf(call)),
+  );
   // A property may read all the data, which grows.
   const properties = plan.checker?.checker === actions ? plan.reads : [];
   const timed = recent.filter(({ index, f }) => index >= from && !properties?.includes(f));
   return {
-    lost: [...silent, ...frequentErrors(recent, run), ...frequentRefusals(recent, usual, run)],
+    lost: [...silent, ...frequentErrors(others, run), ...frequentRefusals(recent, usual, run)],
     slowdowns: slowdownsOf(timed, usual, plan.costLimits?.medianMs),
   };
 }

@@ -10,6 +10,9 @@ import { countCalls } from './read-laps.ts';
 /** How much longer than planned a warm-up may last. */
 export const maxExtraWarmUpMs = 10_000;
 
+/** Enough to show that a third of the writes fail. */
+const maxJudgedCalls = 100;
+
 /** For a run that is still in its warm-up. */
 export function isWarmedUp(run: JudgedRun, required: readonly string[]): boolean {
   const calls = callsBetween(run.timeline.history, run.plan, 0, Infinity);
@@ -17,9 +20,9 @@ export function isWarmedUp(run: JudgedRun, required: readonly string[]): boolean
   return required.every(hasSucceeded) && warmUpErrors(run).length === 0;
 }
 
-/** The first half may have the errors of a cold start. */
+/** Only its last calls count, since earlier ones may have the errors of a cold start. */
 export function warmUpErrors(run: JudgedRun): readonly Loss[] {
   if (!adds(run.plan, 'laps')) return [];
   const calls = callsBetween(run.timeline.history, run.plan, 0, run.timeline.indexOf('main'));
-  return frequentErrors(laterHalf(countCalls(calls, run)), run).filter(isProven);
+  return frequentErrors(laterHalf(countCalls(calls, run)).slice(-maxJudgedCalls), run).filter(isProven);
 }

@@ -1,6 +1,6 @@
 // What the completion of a call says about its node.
 
-import { isUnrecognized } from '../../../checkers/actions/steps.ts';
+import { isUnrecognized, listedOutageCode } from '../../../checkers/actions/steps.ts';
 import {
   isNotFound,
   isOutageText,
@@ -21,6 +21,9 @@ const undeclaredCodes: readonly unknown[] = [
   'no-client',
 ];
 
+/** What optimistic transactions and Raft's followers answer, which a first adapter seldom declares. */
+const conflictWords = /conflict|\b409\b|could not serialize|deadlock|not (?:the |a )?leader|wrong ?leader/i;
+
 /** A compare-and-set that found another value was answered too. */
 export function isAnswer({ type, found, error }: Op): boolean {
   return type === 'ok' || found !== undefined || error?.code === 'cas-mismatch';
@@ -37,15 +40,15 @@ export function isReply(op: Pick<Op, 'error'>): boolean {
   return !isTimeout(op) && op.error?.code !== 'no-client' && !isUnreached;
 }
 
-/**
- * The system says no: the error is declared, or it is about the data, as a failed precondition is. An action's
- * unrecognized error may be such a reply too, and makes its run unknown anyway.
- */
+/** The system says no: the error is declared, or is a conflict, or is about the data, as a failed precondition is. */
 export function isRefusal(op: Op, { backgroundErrors = [] }: JudgedPlan): boolean {
-  if (backgroundErrors.some((part) => errorOf(op).includes(part) || errorKind(op) === part)) return true;
-  if (isUnrecognized(op) || (op.type === 'fail' && !undeclaredCodes.includes(op.error?.code))) return true;
-  const meaning = meaningOf({ code: errorOf(op) });
-  return meaning === 'rejected' || (op.f === 'read' && isNotFound(meaning));
+  const [code, text] = [op.error?.code, errorOf(op)];
+  if (code === listedOutageCode || (op.type === 'fail' && !undeclaredCodes.includes(code))) return true;
+  if (backgroundErrors.some((part) => text.includes(part) || errorKind(op) === part)) return true;
+  // An action's unrecognized error may be a refusal, and makes its run unknown anyway.
+  if (isUnrecognized(op) || conflictWords.test(text)) return true;
+  const meaning = meaningOf({ code: text });
+  return op.f === 'read' ? isNotFound(meaning) : op.f !== 'write' && meaning === 'rejected';
 }
 
 /** An application may refuse an action by its own rules, as when stock has run out. A store has no such reason to refuse a write. */

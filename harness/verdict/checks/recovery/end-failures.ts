@@ -1,18 +1,21 @@
-// What the last laps show to be wrong with the healed system.
+// What the last laps, or all calls of a run without faults, show to be wrong with the system.
 
 import type { StallEvidence } from '../../../../checkers/faults/liveness.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import type { ActivityScope } from '../../../../checkers/raft/activity.ts';
 import { clientNodes } from '../../../core/roles.ts';
+import { adds } from '../../../facts/additions.ts';
 import { refusingNodes } from '../../../facts/refusals.ts';
 import { describeLoss } from '../../laps/describe-loss.ts';
-import type { Loss } from '../../laps/losses.ts';
+import { frequentErrors, isProven, type Loss } from '../../laps/losses.ts';
 import { pendingAtEnd, stalledWrite } from '../../laps/pending.ts';
+import { countCalls } from '../../laps/read-laps.ts';
 import type { Slowdown } from '../../laps/slowdowns.ts';
 import { isAnswer, isDeclined, isRefusal, isTimeout } from '../../record/call-errors.ts';
 import { callsBetween, type Ended, kindOfCall, serviceOf, writesAmong } from '../../record/ended-calls.ts';
 import type { JudgedRun } from '../../record/judged-run.ts';
 import type { Lap } from '../../record/timeline.ts';
+import { crashesOf } from '../crashes/crashes.ts';
 import type { Failure } from './failure.ts';
 import { lagFailures } from './lag-failures.ts';
 
@@ -29,7 +32,18 @@ export function failuresAtEnd(run: JudgedRun): readonly Failure[] {
     const failures = [...lost.map((loss) => nodeFailure(loss, lap, run)), ...slowdowns.map(slowFailure)];
     return failures.map((failure) => ({ ...failure, isLate: lap.isLate }));
   });
-  return [...ofLaps, ...stallsCutShort(run), ...lagFailures(run)];
+  return [...ofLaps, ...errorsWithoutFaults(run), ...stallsCutShort(run), ...lagFailures(run)];
+}
+
+/** Without a fault, the main phase is left alone too. A scenario may provoke errors, and others may disturb a running cluster. */
+function errorsWithoutFaults(run: JudgedRun): readonly Failure[] {
+  const { plan, timeline } = run;
+  const isLeftAlone =
+    !timeline.hasFaults && !plan.scenario && !plan.isAttached && crashesOf(run).length === 0;
+  if (!isLeftAlone || !adds(plan, 'laps')) return [];
+  const calls = callsBetween(timeline.history, plan, timeline.indexOf('main'), timeline.healIndex);
+  const losses = frequentErrors(countCalls(calls, run), run).filter(isProven);
+  return losses.map((loss) => partialFailure(loss, 'without any fault'));
 }
 
 /** The period in which the healed cluster accepted no write; undefined if it recovered. */
@@ -89,17 +103,27 @@ function stallsCutShort({ isPartial, timeline }: JudgedRun): readonly Failure[] 
   return quietMs >= minStallMs ? [{ ...stalled, isCutShort: true, detail }] : [];
 }
 
-function nodeFailure(loss: Loss, lap: Lap, { plan, timeline }: JudgedRun): Failure {
-  const { of, example, failures, calls } = loss;
-  const isSilent = of === 'service';
-  const later = callsBetween(timeline.history, plan, lap.to, Infinity).filter(isAnswer);
-  const hasServedLater = later.some((call) => serviceOf(call) === serviceOf(example));
+function partialFailure(loss: Loss, when: string): Failure {
+  const { example, failures, calls } = loss;
   return {
     node: example.node,
-    kind: isSilent && !lap.isLate && !isDeclined(example, plan) ? 'outage' : 'errors',
-    isPrompt: !isSilent && !isTimeout(example),
+    kind: 'errors',
+    isPrompt: !isTimeout(example),
     ...(example.ending === 'refusal' && { refused: { kind: kindOfCall(example), failures, calls } }),
-    claim: isSilent ? `did not come back${hasServedLater ? ' in time' : ''}` : 'keeps failing calls',
-    detail: describeLoss(loss, lap.isLate ? 'after the quiet time' : 'in the closing laps'),
+    claim: 'keeps failing calls',
+    detail: describeLoss(loss, when),
+  };
+}
+
+function nodeFailure(loss: Loss, lap: Lap, { plan, timeline }: JudgedRun): Failure {
+  const failure = partialFailure(loss, lap.isLate ? 'after the quiet time' : 'in the closing laps');
+  if (loss.of !== 'service') return failure;
+  const later = callsBetween(timeline.history, plan, lap.to, Infinity).filter(isAnswer);
+  const hasServedLater = later.some((call) => serviceOf(call) === serviceOf(loss.example));
+  return {
+    ...failure,
+    kind: lap.isLate || isDeclined(loss.example, plan) ? 'errors' : 'outage',
+    isPrompt: false,
+    claim: `did not come back${hasServedLater ? ' in time' : ''}`,
   };
 }

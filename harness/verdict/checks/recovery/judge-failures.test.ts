@@ -3,7 +3,7 @@ import { History } from '../../../../checkers/history/history.ts';
 import type { JudgedPlan, RecordedFacts } from '../../../facts/recorded-facts.ts';
 import { faultBands } from '../../../nemesis/registry.ts';
 import { measureControl } from '../../laps/control.ts';
-import { exit, type More, runOf } from '../../laps/laps.fixture.ts';
+import { exit, lap, type More, runOf } from '../../laps/laps.fixture.ts';
 import { sorted } from '../../outcomes/outcome.fixture.ts';
 import { judgedRun } from '../../record/judged-run.ts';
 import { judgeRecovery } from './judge-failures.ts';
@@ -52,6 +52,8 @@ it.each<[string, string, More, string, string?]>([
   ['does so without faults', '++! +', withoutFaults, 'violated'],
   ['does so in its control run too', '++! +', controlOf('++! +'), 'violated'],
   ['does so in a running cluster', '++! +', { plan: { ...local, isAttached: true } }, 'violated'],
+  ['failed for a while without any fault', '+ +', { main: lap('+! +', 24) }, 'violated'],
+  ['did so in a running cluster', '+ +', { main: lap('+! +', 24), plan: { isAttached: true } }, 'met'],
   ['times out in part, in real time', '++? +', { plan: local }, 'not-shown', 'real-time'],
   ['fails after the quiet time, also without faults', '! !', { ...withoutFaults, isLate: true }, 'violated'],
   ['fails every write without faults', '! !', withoutFaults, 'violated'],

@@ -41,6 +41,6 @@ function followerFailure(follower: LaggingFollower): Failure {
   return {
     node,
     ...behind,
-    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before the last heal${sent}; ${advice}`,
+    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before that${sent}; ${advice}`,
   };
 }

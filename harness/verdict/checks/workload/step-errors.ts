@@ -6,6 +6,7 @@ import {
   hasPassed,
   isRecheckMark,
   isUnrecognized,
+  listedOutageCode,
   resultOf,
   type Step,
   stepText,
@@ -24,7 +25,7 @@ import { errorKind, errorOf } from '../../record/call-errors.ts';
 import type { JudgedRun } from '../../record/judged-run.ts';
 
 const maxMessageLength = 200;
-const outageCodes = ['store-error', assertedOutageCode, 'timeout', 'no-client'];
+const outageCodes = ['store-error', assertedOutageCode, listedOutageCode, 'timeout', 'no-client'];
 
 interface SeenCall extends OpenCall {
   readonly signature: string;
