@@ -16,8 +16,9 @@ import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts
 import { toCommand } from './flags/config-command.ts';
 import { lateFaultWarnings, neverValidWarning, whyNeverValid } from './never-valid.ts';
 import { planTest } from './plan-test.ts';
+import { refuseEndlessWarmUp } from './refuse-impossible.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
-import { refuseEndlessWarmUp, refuseMisplacedSettings } from './settings/misplaced-settings.ts';
+import { refuseMisplacedSettings } from './settings/misplaced-settings.ts';
 import { withImageEnvironment } from './system-image.ts';
 import { sourcesOf, variableNamesIn } from './user-files/named-variables.ts';
 import { previewMask } from './user-files/preview-mask.ts';

@@ -11,10 +11,12 @@ import type { System } from '../core/system.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { FaultTargets } from '../nemesis/fault-targets.ts';
 import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../nemesis/registry.ts';
-import type { TestConfig } from './config/test-config.ts';
+import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { environments } from './environments.ts';
+import { defaultFaultsOf } from './faults/default-faults.ts';
 import { whyNoPowerTarget } from './faults/power-targets.ts';
 import { stormObstacles } from './faults/storm-obstacles.ts';
+import { duration } from './settings/value-types.ts';
 
 interface Planned {
   readonly config: TestConfig;
@@ -116,4 +118,13 @@ export function servedObjects({ objects, calls }: System): {
   readonly [object: string]: readonly string[] | undefined;
 } {
   return objects ?? { register: calls };
+}
+
+/** Throws UsageError for a warm-up that leaves no time for the faults. */
+export function refuseEndlessWarmUp(config: TestConfig): void {
+  const { warmUpMs, timeLimitMs, nemesis = defaultFaultsOf(config) } = withDefaults(config);
+  if (warmUpMs === undefined || warmUpMs < timeLimitMs || nemesis.every((name) => name === 'none')) return;
+  throw new UsageError(
+    `--warm-up: ${duration.format(warmUpMs)} leaves no time for faults; allowed: less than --time-limit ${duration.format(timeLimitMs)}`,
+  );
 }

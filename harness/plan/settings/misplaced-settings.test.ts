@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { TestConfig } from '../config/test-config.ts';
 import { planConfig } from '../plan-config.ts';
-import { refuseEndlessWarmUp, refuseMisplacedSettings } from './misplaced-settings.ts';
+import { refuseEndlessWarmUp } from '../refuse-impossible.ts';
+import { refuseMisplacedSettings } from './misplaced-settings.ts';
 
 it('refuses a warm-up that leaves no time, unless there are no faults', () => {
   const config = { workload: 'register', warmUpMs: 9_000, timeLimitMs: 5_000 };

@@ -2,10 +2,8 @@
 
 import { UsageError } from '../../core/errors.ts';
 import { givenSettings, type TestConfig, withDefaults } from '../config/test-config.ts';
-import { defaultFaultsOf } from '../faults/default-faults.ts';
 import type { Setting } from './setting.ts';
 import { runningSettings, settings } from './settings.ts';
-import { duration } from './value-types.ts';
 
 /** Throws UsageError for a setting of another environment or kind of system, without which the test would run on something else. */
 export function refuseMisplacedSettings(config: TestConfig): void {
@@ -25,15 +23,6 @@ export function refuseMisplacedSettings(config: TestConfig): void {
         throw refusal('the built-in register; remove it, or --bin');
     }
   }
-}
-
-/** Throws UsageError for a warm-up that leaves no time for the faults. */
-export function refuseEndlessWarmUp(config: TestConfig): void {
-  const { warmUpMs, timeLimitMs, nemesis = defaultFaultsOf(config) } = withDefaults(config);
-  if (warmUpMs === undefined || warmUpMs < timeLimitMs || nemesis.every((name) => name === 'none')) return;
-  throw new UsageError(
-    `--warm-up: ${duration.format(warmUpMs)} leaves no time for faults; allowed: less than --time-limit ${duration.format(timeLimitMs)}`,
-  );
 }
 
 /** Undefined if no environment refuses the flag. */

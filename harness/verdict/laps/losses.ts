@@ -23,7 +23,7 @@ export interface Loss extends Share {
   readonly others?: readonly CountedCall[];
 }
 
-/** The errors that the adapter does not declare. They have one limit, whatever the warm-up showed. */
+/** The errors that the adapter does not declare. They have one limit, whatever the warm-up showed. The worst share comes first. */
 export function frequentErrors(calls: readonly CountedCall[], run: JudgedRun): readonly Loss[] {
   const counted = withoutExits(withoutStandbys(calls), run);
   return [
@@ -33,7 +33,9 @@ export function frequentErrors(calls: readonly CountedCall[], run: JudgedRun): r
       Map.groupBy(counted, ({ node }) => node),
       'error',
     ),
-  ].filter((loss) => isOver(loss, maxErrorShare));
+  ]
+    .filter((loss) => isOver(loss, maxErrorShare))
+    .sort((a, b) => b.failures / b.calls - a.failures / a.calls);
 }
 
 export function frequentRefusals(
