@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -82,6 +82,17 @@ const isDead = (process: ProcessIdentity) => expect.poll(() => stateOf(process),
 async function begotten(node: Node, apart = false): Promise<ProcessIdentity> {
   return known(((await ask(node, { do: 'beget', apart })) as { pid: number }).pid);
 }
+
+test('the log has all that a Node.js process printed before its exit, and its directory no copy', async () => {
+  await using environment = await up();
+  const node = only(environment);
+  const script = "console.log('x'.repeat(3e6)); console.error('last words'); process.exit(7)";
+  await node.start({ argv: [process.execPath, '-e', script] });
+  await expect.poll(() => exits.length, soon).toBe(1);
+  const log = await readFile(node.logFiles[0]!, 'utf8');
+  expect([log.length, log.slice(-12)]).toEqual([3e6 + 12, '\nlast words\n']);
+  expect(await readdir(join(directory, 'nodes/n1'))).toEqual(['data', 'log.txt']);
+});
 
 test('signals reach the children of a program', async () => {
   await using environment = await up();

@@ -24,7 +24,7 @@ import { addSecrets } from '../../../core/secrets/known-secrets.ts';
 import type { AskOf, ExitEvent, ReplyTo } from '../agent-protocol.ts';
 import { findForeignListener } from './find-foreign-listener.ts';
 import { loopback } from './free-ports.ts';
-import { openLogPipe } from './log-pipe.ts';
+import { type OutputTail, tailOutput } from './tail-output.ts';
 
 interface NodeProcess {
   readonly node: NodeName;
@@ -33,7 +33,7 @@ interface NodeProcess {
   readonly mark: string;
   /** The node's directory. */
   readonly directory: string;
-  readonly drainLog: () => void;
+  readonly output: OutputTail;
   /** The harness has sent a terminating signal. */
   exitExpected: boolean;
   /** The leader has exited; its children may still be alive. */
@@ -79,7 +79,7 @@ export class NodeProcesses {
       });
     }
     if (previous !== undefined) await stopProcess(previous);
-    previous?.drainLog();
+    previous?.output.drain();
     for (const [name, port] of ports) {
       if (await acceptsConnections({ host: loopback, port })) {
         throw new EnvironmentError(`${node}: its port ${port} (${name}) is in use by another process`, {
@@ -124,7 +124,7 @@ export class NodeProcesses {
       nodeProcess.exitExpected = true;
       killGroup(nodeProcess.identity);
       for (const { pid } of processesOf(nodeProcess)) send(pid, 'SIGKILL');
-      nodeProcess.drainLog();
+      nodeProcess.output.drain();
     }
   }
 
@@ -150,7 +150,7 @@ export class NodeProcesses {
     secrets,
   }: AskOf<'start'>): Promise<ProcessIdentity> {
     addSecrets(secrets);
-    const pipe = await openLogPipe(logFile);
+    const output = tailOutput(logFile);
     const logStart = statSync(logFile).size;
     const mark = `${process.env[markVariable]}.${node}`;
     const starting = spawnGroup({
@@ -158,11 +158,12 @@ export class NodeProcesses {
       launcher,
       env: { ...process.env, ...env, [nodeVariable]: mark },
       workingDirectory,
-      logFile: pipe.path,
+      logFile: output.path,
       talk: 'none',
     });
-    rmSync(pipe.path);
+    rmSync(output.path);
     const leader = await starting.catch(({ message }: Error) => {
+      output.close();
       throw new EnvironmentError(`${node}: ${message}`, { node });
     });
     const { identity } = leader;
@@ -172,10 +173,11 @@ export class NodeProcesses {
       identity,
       mark,
       directory: workingDirectory,
-      drainLog: pipe.drain,
+      output,
       exitExpected: false,
       hasExited: false,
     };
+    this.#latest.get(node)?.output.close();
     this.#latest.set(node, nodeProcess);
     this.#watchExit(nodeProcess, leader, logFile, logStart, recorded).catch((error: unknown) => {
       process.stderr.write(`${node}: after its process exited: ${String(error)}\n`);
@@ -192,7 +194,7 @@ export class NodeProcesses {
     recorded: Promise<string>,
   ): Promise<void> {
     const { code, signal } = await leader.ended;
-    nodeProcess.drainLog();
+    nodeProcess.output.drain();
     nodeProcess.hasExited = true;
     const { node, identity, exitExpected: expected } = nodeProcess;
     const lastWords = expected && isPlainStop({ code, signal }) ? '' : crashLog(logFile, logStart);
