@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { ActionCommand, ActionContext } from '../../../harness/api/adapter-actions.ts';
+import { maskSecrets } from '../../../harness/core/secrets/known-secrets.ts';
 import { runTestProgram, variablesOf } from './test-program.ts';
 import { testBugOf } from './thrown-errors.ts';
 
@@ -72,4 +73,11 @@ it('does not let go test answer from its cache', async () => {
     'ok 1 - reads an order (cached)',
   ])
     expect(await printing(line)).toEqual({ output: line });
+});
+
+it('makes the secrets known that a program inherits', async () => {
+  vi.stubEnv('SHELL_TOKEN', 'inherited-by-program');
+  const { output = '' } = await run('echo $SHELL_TOKEN');
+  vi.unstubAllEnvs();
+  expect(maskSecrets(output)).toBe('***');
 });

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { stripVTControlCharacters } from 'node:util';
 import type { StepResult } from '../../../checkers/actions/steps.ts';
 import type { ActionCommand, ActionContext } from '../../../harness/api/adapter-actions.ts';
+import { addInheritedSecrets } from '../../../harness/core/secrets/known-secrets.ts';
 import { ResultError } from '../clients/call-results.ts';
 import { addressVariables } from './node-addresses.ts';
 import { oneLine } from './thrown-errors.ts';
@@ -34,6 +35,7 @@ export async function runTestProgram(
   directory: string | undefined,
   signal: AbortSignal,
 ): Promise<StepResult> {
+  addInheritedSecrets();
   // If Faultline itself runs under `node --test`, `NODE_TEST_CONTEXT` would make a `node:test` file print binary data.
   const variables: NodeJS.ProcessEnv = { ...process.env, NODE_TEST_CONTEXT: undefined, ...added };
   // Otherwise `go test` repeats an earlier pass from its cache.

@@ -3,6 +3,7 @@ import { execa } from 'execa';
 import { afterEach, expect, test, vi } from 'vitest';
 import { identityOf } from '../../../harness/core/process/os-process.ts';
 import { scriptPath } from '../../../harness/core/process/script-path.ts';
+import { maskSecrets } from '../../../harness/core/secrets/known-secrets.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
 import type { StoreNode } from '../adapter.ts';
@@ -31,6 +32,14 @@ async function open(argv: readonly string[] = [process.execPath, '-e', program])
   opened.push(client);
   return client;
 }
+
+test('the secrets that a client inherits are masked', async () => {
+  vi.stubEnv('SHELL_TOKEN', 'inherited-by-client');
+  vi.stubEnv('USER', 'student2027');
+  await open();
+  vi.unstubAllEnvs();
+  expect(maskSecrets('student2027 has inherited-by-client')).toBe('student2027 has ***');
+});
 
 test('a client program answers calls with lines', async () => {
   const client = await open();

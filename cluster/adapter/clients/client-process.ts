@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { parseJson } from '../../../checkers/json.ts';
 import { errorLine } from '../../../harness/core/crash-logs/process-log.ts';
 import { jsonLine } from '../../../harness/core/process/request-channel.ts';
+import { addInheritedSecrets } from '../../../harness/core/secrets/known-secrets.ts';
 import type { StoreCall } from '../adapter.ts';
 import { RefusedError, ResultError } from './call-results.ts';
 
@@ -53,6 +54,7 @@ export class ClientProcess {
     this.argv = argv;
     this.#maxStartupMs = maxStartupMs;
     this.#name = [file, ...args.slice(0, 1)].join(' ');
+    addInheritedSecrets();
     this.#child = spawn(executable ?? file, args, { stdio: 'pipe' });
     const { stdin, stdout, stderr } = this.#child;
     stdin.on('error', () => undefined);

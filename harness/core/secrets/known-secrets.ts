@@ -2,19 +2,27 @@
 // verdict, its files and every report see the same text.
 
 import querystring from 'node:querystring';
-import { urlPassword } from './find-secrets.ts';
+import { secretsOfVariable, urlPassword } from './find-secrets.ts';
 
 export const masked = '***';
 
 const secrets = new Set<string>();
 /** A password that equals one of these is in every report anyway. */
 const publicNames = new Set(['faultline']);
+/** These may look like secrets, but are part of the paths in messages. */
+const placeVariable = /^(?:PWD|OLDPWD|USER|LOGNAME)$/;
 /** Undefined after a change. */
 let pattern: RegExp | undefined;
 
 export function addSecrets(values: readonly string[]): void {
   for (const value of values) secrets.add(value);
   pattern = undefined;
+}
+
+/** Call this before starting one of the user's tools, which need the whole environment and may repeat any part of it. */
+export function addInheritedSecrets(): void {
+  const variables = Object.entries(process.env).filter(([name]) => !placeVariable.test(name));
+  addSecrets(variables.flatMap(([name, value = '']) => secretsOfVariable(name, value)));
 }
 
 export function addPublicNames(names: readonly string[]): void {
