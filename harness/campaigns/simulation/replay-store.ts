@@ -1,7 +1,6 @@
 // `faultline replay` of a simulated store: the same run again, compared call by call. A run from another architecture is rerun by its faults.
 
-import { mkdtemp, realpath, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { reportLink } from '../../../reports/text/report-link.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
@@ -25,6 +24,7 @@ import { areIdentical, areIdenticalUntil, firstDifference, stoppedAtNs } from '.
 import { hasSavedCalls, saveCalls, savedCallsFile } from './saved-calls.ts';
 import { secretMaskOf } from './secret-mask.ts';
 import { changeRun, checkSimulation, simulateStore } from './simulate-store.ts';
+import { makeTraceDirectory } from './trace-directory.ts';
 
 /** `given` is the plan of `config`, the run's test. */
 export async function replayStore(recorded: string, given: TestPlan, config: SavedConfig): Promise<number> {
@@ -40,8 +40,8 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
     () => {},
     'stopping the simulation',
   );
-  const place = await mkdtemp(join(tmpdir(), 'faultline-replay-'));
-  const trace = join(place, 'calls.txt');
+  await using scratch = await makeTraceDirectory();
+  const trace = join(scratch.path, 'calls.txt');
   try {
     const again = await simulateStore({
       trace,
@@ -92,7 +92,6 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
     return isSame || interruption.signal.aborted ? code : worstExitCode([code, exitCodes.unknown]);
   } finally {
     interruption.release();
-    await rm(place, { recursive: true, force: true });
   }
 }
 

@@ -1,8 +1,5 @@
 // `faultline test … --env sim` with a store that is not built in.
 
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { resultsJson } from '../../../reports/files/results-json.ts';
 import { reproducibleNote } from '../../../reports/model/verdict/run-remarks.ts';
 import { withNodeEvidence } from '../../check/with-node-evidence.ts';
@@ -26,6 +23,7 @@ import { isLive } from '../../terminal/terminal.ts';
 import { keepRerun, rerunCold, simulateTraced, type TracedSimulation } from './reruns.ts';
 import { areIdentical } from './run-difference.ts';
 import { changeRun, checkSimulation, type StoreSimulation } from './simulate-store.ts';
+import { makeTraceDirectory } from './trace-directory.ts';
 
 /** Their trace takes about 20 MB. */
 const maxCallsOfValidTrace = 2_000_000;
@@ -40,13 +38,13 @@ export async function simulatedTest(
     (text) => status.print(text),
     () => {},
   );
-  const scratch = await mkdtemp(join(tmpdir(), 'faultline-traces-'));
+  await using scratch = await makeTraceDirectory();
   const common = { plan: plan.summary, directory: process.cwd(), signal: interruption.signal };
   let activity: Activity = () => undefined;
   // The simulation prints its progress by virtual time, which stands almost still while a large store starts.
   using beat = heartbeat((elapsed) => status.show(`${activity() ?? 'simulating'} … ${elapsed}`));
   try {
-    const recorded = await simulateTraced(scratch, {
+    const recorded = await simulateTraced(scratch.path, {
       ...common,
       out: plan.directory,
       isWarm,
@@ -74,7 +72,7 @@ export async function simulatedTest(
     ) {
       activity = () => 'found a violation; repeating the run';
       status.wait(`${activity()} …`);
-      const added = await repeatRun(recorded, directory, scratch, common);
+      const added = await repeatRun(recorded, directory, scratch.path, common);
       status.clear();
       const members = { ...added, notes: [...(run.notes ?? []), ...added.notes] };
       changeRun(directory, () => members);
@@ -88,7 +86,6 @@ export async function simulatedTest(
     return exitCodeOf(run.verdict.conclusion, interruption.by());
   } finally {
     interruption.release();
-    await rm(scratch, { recursive: true, force: true });
   }
 }
 
