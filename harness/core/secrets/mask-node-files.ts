@@ -1,26 +1,28 @@
 // Masks the secrets in the files that nodes write themselves, and so past any LineMasker. Each byte becomes `*`, so that recorded offsets stay right.
 
-import { closeSync, existsSync, openSync, readdirSync, readSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { maskSecrets } from './known-secrets.ts';
 import { maxSecretBytes } from './line-masker.ts';
 
 const blockBytes = 2 ** 20;
+/** In a node's directory. */
+const dataDirectories = ['data', 'volumes'];
 
 /** Call this once the nodes have stopped. Data directories stay as they are. `warn` gets a line for each file or directory that could not be masked. */
 export function maskNodeFiles(runDirectory: string, warn: (text: string) => void): void {
   const nodes = join(runDirectory, 'nodes');
-  if (existsSync(nodes)) maskEntries(nodes, 1, warn);
+  if (existsSync(nodes)) maskEntries(nodes, 0, warn);
 }
 
-/** Follows no link, which a node could have pointed anywhere. */
+/** Follows no symbolic or hard link, which a node could have pointed anywhere. */
 function maskEntries(directory: string, depth: number, warn: (text: string) => void): void {
   for (const entry of readdirSync(directory, { withFileTypes: true })) {
     const path = join(directory, entry.name);
     try {
-      if (entry.isDirectory() && depth > 0) maskEntries(path, depth - 1, warn);
-      // Faultline's own JSON Lines files were masked before they were written.
-      else if (entry.isFile() && !path.endsWith('.jsonl')) maskFile(path);
+      const isData = depth === 1 && dataDirectories.includes(entry.name);
+      if (entry.isDirectory() && !isData) maskEntries(path, depth + 1, warn);
+      else if (entry.isFile() && statSync(path).nlink === 1) maskFile(path);
     } catch (error) {
       warn(`secrets could not be masked in ${path}: ${(error as Error).message}`);
     }
