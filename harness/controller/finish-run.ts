@@ -106,7 +106,9 @@ function blockedNotes({ conclusion }: Verdict, state: RunState): readonly string
 function variableNotes({ summary, system }: TestPlan, { problems }: RunState): readonly string[] {
   const hasFailed = problems.some(({ isFailedStart }) => isFailedStart);
   if (!hasFailed || system.isBuiltIn || !traitsOf(summary.environment).runsLocally) return [];
-  return [
-    "nodes do not inherit your shell's variables; if the store needs one, pass it on first in the command that the adapter's start returns, as in `NAME=${process.env.NAME}`",
-  ];
+  const remedy =
+    summary.config !== undefined && 'bin' in summary.config
+      ? 'give --bin a script that sets it and starts the binary'
+      : "mention its name in the adapter's file, as in the comment `// Needs LICENSE_KEY`";
+  return [`nodes do not inherit your shell's variables; if the store needs one, ${remedy}`];
 }

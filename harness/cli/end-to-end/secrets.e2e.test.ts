@@ -1,6 +1,6 @@
 // A store and its adapter repeat a password wherever they can.
 
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { chmod, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it, vi } from 'vitest';
@@ -97,21 +97,29 @@ it('a local run that is killed leaves the password nowhere', async () => {
   await vi.waitFor(async () => expect(await read('own.log')).toBe('*********'), patiently);
 });
 
-it('a store that exits at its start is told how to get a variable', async () => {
-  await using place = await workplace();
-  await writeProject(place.path);
-  await writeFile(join(place.path, 'server.cjs'), 'process.env.LICENSE.trim()');
-  const argv = [
-    scriptPath('harness/cli/main.ts'),
-    'test',
-    '--system',
-    './store.mjs',
-    '--nodes',
-    '1',
-    '--nemesis',
-    'none',
-  ];
-  const env = { TRAIT: 'none', LICENSE: 'set' };
-  const { stdout } = await execa(process.execPath, argv, { cwd: place.path, env, reject: false });
-  expect(stdout).toContain("Nodes do not inherit your shell's variables");
-});
+it.each([
+  ['--system', './store.mjs', 'register', "mention its name in the adapter's file"],
+  ['--bin', './server.cjs', 'echo', 'give --bin a script that sets it'],
+])(
+  'a store of %s that exits at its start is told how to get a variable',
+  async (flag, file, workload, advice) => {
+    await using place = await workplace();
+    await writeProject(place.path);
+    await writeFile(join(place.path, 'server.cjs'), '#!/usr/bin/env node\nprocess.env.LICENSE.trim()');
+    await chmod(join(place.path, 'server.cjs'), 0o755);
+    const argv = [
+      scriptPath('harness/cli/main.ts'),
+      'test',
+      workload,
+      flag,
+      file,
+      '--nodes',
+      '1',
+      '--nemesis',
+      'none',
+    ];
+    const env = { TRAIT: 'none', LICENSE: 'set' };
+    const { stdout } = await execa(process.execPath, argv, { cwd: place.path, env, reject: false });
+    expect(stdout.replaceAll(/\s+/g, ' ')).toContain(`shell's variables; if the store needs one, ${advice}`);
+  },
+);
