@@ -42,6 +42,14 @@ export function maskSecrets(text: string, hide = (_secret: string): string => ma
     .replaceAll(urlPassword, (_whole, start: string, password: string) => start + hide(password));
 }
 
+/** Whether more text could complete a secret, or a URL with a password. */
+export function mayEndInSecret(text: string): boolean {
+  const spellings = knownSecrets().flatMap((secret) => [...spellingsOf(secret), ...inBase64(secret)]);
+  const hasBegun = (spelling: string): boolean =>
+    spelling.split('').some((_, at) => text.endsWith(spelling.slice(0, at + 1)));
+  return /:(?:\/|\/\/[^\s/]*)?$/.test(text) || spellings.some(hasBegun);
+}
+
 /** Masks the strings in JSON data, except for single words, which may be tags. Returns the same object if it has no secret. */
 export function maskTexts<Data>(data: Data): Data {
   if (typeof data === 'string') return /^[a-z-]*$/.test(data) ? data : (maskSecrets(data) as Data);

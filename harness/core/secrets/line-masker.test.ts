@@ -16,12 +16,18 @@ function mask(text: string, chunkBytes: number): readonly string[] {
   return [before, Buffer.concat(written).toString()];
 }
 
-it.each([1, 5, 1_000])('writes whole lines, masked, from chunks of %i bytes', (chunkBytes) => {
-  expect(mask(`ü ${secret}\nlast ${secret}`, chunkBytes)).toEqual(['ü ***\n', 'ü ***\nlast ***']);
+it.each([1, 5, 1_000])('masks chunks of %i bytes', (chunkBytes) => {
+  const [, after] = mask(`ü ${secret}\ndb://app:hunter2@db last ${secret}`, chunkBytes);
+  expect(after).toBe('ü ***\ndb://app:***@db last ***');
+});
+
+it('holds back an unfinished line only if it may end in a secret', () => {
+  expect(mask(`waiting for ${secret}...`, 1_000)[0]).toBe('waiting for ***...');
+  expect(mask(`waiting for ${secret.slice(0, 3)}`, 1_000)[0]).toBe('');
 });
 
 it('does not hold back an endless line, and masks it wherever it is cut', () => {
-  const [before = '', after] = mask(`${secret} `.repeat(maxSecretBytes), 4_099);
+  const [before = '', after] = mask(secret.repeat(maxSecretBytes), 4_099);
   expect(before.length).toBeGreaterThan(0);
-  expect(after === '*** '.repeat(maxSecretBytes)).toBe(true);
+  expect(after === '***'.repeat(maxSecretBytes)).toBe(true);
 });

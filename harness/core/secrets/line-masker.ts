@@ -1,6 +1,6 @@
-// Masks the secrets in a process's output before it is written. A secret may span chunks, so an unfinished line is held back.
+// Masks the secrets in a process's output before it is written. A secret may span chunks, so an unfinished line is held back if it may end in one.
 
-import { maskSecrets } from './known-secrets.ts';
+import { maskSecrets, mayEndInSecret } from './known-secrets.ts';
 
 /** Longer than any secret's line. */
 export const maxSecretBytes = 2 ** 14;
@@ -17,13 +17,14 @@ export class LineMasker {
   add(chunk: Buffer): void {
     this.#rest += chunk.toString('latin1');
     this.#release(this.#rest.lastIndexOf('\n') + 1);
+    if (this.#rest !== '' && !mayEndInSecret(this.#rest)) this.flush();
     if (this.#rest.length < 4 * maxSecretBytes) return;
     // Mask the line before cutting it, since the cut may fall within a secret.
     this.#rest = maskSecrets(this.#rest);
     this.#release(this.#rest.length - maxSecretBytes);
   }
 
-  /** Call this once the process has exited. */
+  /** Writes what was held back. Call this once the process has exited. */
   flush(): void {
     this.#release(this.#rest.length);
   }
