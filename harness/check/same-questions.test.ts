@@ -163,6 +163,26 @@ it.each<[string, Fields[], RegExp]>([
     calls(put(5, { type: 'ok' }), cas([4, 6], { type: 'fail', status: 200 }), get(5, { type: 'ok' })),
     /^VALID/,
   ],
+  [
+    'a refusal that came with status ok',
+    calls(put(5, { type: 'ok' }), cas([4, 6], { type: 'fail', status: 'ok' }), get(5, { type: 'ok' })),
+    /^VALID/,
+  ],
+  [
+    'a refusal that came with success',
+    calls(put(5, { type: 'ok' }), cas([4, 6], { type: 'fail', success: true }), get(5, { type: 'ok' })),
+    /^VALID/,
+  ],
+  [
+    '404 beside info',
+    calls(put(5, { type: 'ok' }), put(6, { type: 'info', status: 404 }), get(6, { type: 'ok' })),
+    /^VALID/,
+  ],
+  [
+    'a stale read with 304',
+    calls(put(5, { type: 'ok' }), put(6, { type: 'ok' }), get(5, { type: 'ok', status: 304 })),
+    /^INVALID/,
+  ],
   ['"not found" beside ok', calls(get(undefined, said(404, 'ok')), put(5, fine), get(5, fine)), /^VALID/],
   ['a return code in every call', calls(put(5, { ret: 0 }), get(5, { ret: 0 })), /^refused/],
   [

@@ -51,18 +51,18 @@ export function otherOutcome(
   name: string,
   value: Json,
 ): OpType | undefined {
-  const stated = statementOf(name, value, f);
+  const stated = statementOf(name, value, { f, type });
   if (stated === 'error') return type === 'ok' ? 'info' : undefined;
   if (type === 'fail' && stated === 'ok') {
     // A request that succeeds may bring the answer "not found" or "no match".
     const isAnswer = mayBeNothing(meaningOf(error)) || meaningOf(error) === 'rejected';
-    if (isAnswer || (typeof value === 'number' && (conditionalCalls.has(f) || readCalls.has(f))))
-      return undefined;
+    const isRefusal = conditionalCalls.has(f) && roleOf(name) !== 'result';
+    if (isAnswer || isRefusal || (typeof value === 'number' && readCalls.has(f))) return undefined;
   }
   return stated === type || stated === 'invoke' ? undefined : stated;
 }
 
-function statementOf(name: string, value: Json, f: string): Statement | undefined {
+function statementOf(name: string, value: Json, { f, type }: Pick<Op, 'f' | 'type'>): Statement | undefined {
   const role = roleOf(name);
   if (role === 'success') {
     const isGeneral = /^(?:is_|was_)?(?:ok|succe)/.test(plainName(name));
@@ -78,8 +78,10 @@ function statementOf(name: string, value: Json, f: string): Statement | undefine
   if (role === 'result')
     return /^(?:ok|fail|info)$/.test(word) && isUpdate(f) ? outcomes.get(word) : undefined;
   const status = statusOutcome(word);
-  if (status === 'fail' && !isUpdate(f) && /404|found/.test(word)) return undefined;
-  if (status === 'info' || vagueFailures.includes(word)) return 'error';
+  // "Not found" and "not modified" are answers.
+  if (status !== undefined && !isUpdate(f) && /[34]04|found/.test(word)) return undefined;
+  if (status === 'info' || (status === 'fail' && type === 'info') || vagueFailures.includes(word))
+    return 'error';
   return status ?? outcomes.get(word) ?? (reportsError(name, value, f) ? errorStatement(word) : undefined);
 }
 
