@@ -90,12 +90,24 @@ const steps = [
 
 it.each<[name: string, file: object, code: string, expected: RegExp]>([
   ['each element of the only array', { name: 'run', steps }, byName, /^VALID.*field name/],
-  ['each element of a nested array', { run: { tags: ['a'], steps } }, byName, /^VALID/],
+  ['each element of a nested array', { run: { name: 'a', steps } }, byName, /^VALID/],
   [
     'the object if it has several arrays',
     { steps, faults: [{ at: 2 }] },
     `({ steps }) => steps.map(${byName})`,
     /^VALID/,
+  ],
+  [
+    'the object if its operations are arrays',
+    { nodes: [{ id: 'n1' }], log: steps.map(Object.values) },
+    `({ log }) => log.map(([what, data, when]) => ({ what, data, when })).map(${byName})`,
+    /^VALID/,
+  ],
+  [
+    'the object, and is told so',
+    { nodes: [{ id: 'n1' }], steps },
+    '({ what }) => ({ f: what })',
+    /or fix the function of --map; it was called with \{ nodes, steps \}/,
   ],
   [
     'no wrapper, and is told so',

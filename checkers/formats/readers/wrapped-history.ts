@@ -13,28 +13,30 @@ export interface WrapperMember extends MemberSpan {
 
 /**
  * The members of the object at `start`, if at least one is an array of operations; otherwise none. For `--map`, whose operations may
- * have any fields, the only array of objects will do. Among several arrays of operations, its function chooses.
+ * have any fields, the only array will do. Otherwise its function gets the whole object.
  */
 export function wrapperMembers(text: string, start: number, isMapped = false): readonly WrapperMember[] {
-  const known = membersWith(text, start, (record) => isHistoryRecord(new Map(Object.entries(record))));
+  const known = membersWith(text, start, (at) => isOperation(firstElement(text, at)));
   if (!isMapped) return known;
-  const members = known.length > 0 ? known : membersWith(text, start, () => true);
-  return members.filter(({ isHistory }) => isHistory).length === 1 ? members : [];
+  const members = known.length > 0 ? known : membersWith(text, start, (at) => text.charAt(at) === '[');
+  const [only, ...others] = members.filter(({ isHistory }) => isHistory);
+  return only && others.length === 0 && isJsonObject(firstElement(text, only.start)) ? members : [];
 }
 
-type RecordTest = (record: { readonly [name: string]: Json }) => boolean;
+function isOperation(record: Json | undefined): boolean {
+  return isJsonObject(record) && isHistoryRecord(new Map(Object.entries(record)));
+}
 
 function membersWith(
   text: string,
   start: number,
-  isOperation: RecordTest,
+  isHistoryAt: (start: number) => boolean,
   depth = 1,
 ): readonly WrapperMember[] {
   if (text.charAt(start) !== '{' || depth > maxDepth) return [];
   const members = Array.from(memberSpans(text, start)).flatMap((member) => {
-    const inner = membersWith(text, member.start, isOperation, depth + 1);
-    const first = firstElement(text, member.start);
-    return inner.length > 0 ? inner : { ...member, isHistory: isJsonObject(first) && isOperation(first) };
+    const inner = membersWith(text, member.start, isHistoryAt, depth + 1);
+    return inner.length > 0 ? inner : { ...member, isHistory: isHistoryAt(member.start) };
   });
   return members.some(({ isHistory }) => isHistory) ? members : [];
 }

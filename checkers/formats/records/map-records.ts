@@ -62,7 +62,17 @@ export class Mapping {
   get whyEmpty(): string | undefined {
     if (this.#firstNames === undefined) return undefined;
     const advice = this.#firstNames.includes('line') ? '' : '; to get { line } instead, add --format text';
-    return `the function of --map left out every record; it was called with { ${bare(this.#firstNames.join(', '))} }${advice}`;
+    return `the function of --map left out every record; ${this.#firstCall}${advice}`;
+  }
+
+  /** A message about a record that the function returned says what it got, in place of advising `--map`. */
+  explain(message: string): string {
+    if (this.#firstNames === undefined) return message;
+    return message.replace(mapAdvice, () => `or fix the function of --map; ${this.#firstCall}`);
+  }
+
+  get #firstCall(): string {
+    return `it was called with { ${bare(this.#firstNames?.join(', ') ?? '')} }`;
   }
 
   /** An object that notes which of its members are read, at any depth. `parent` is its own path. */

@@ -293,7 +293,7 @@ export class ImportedHistory {
     return new HistoryFileError(
       this.#name,
       place?.line,
-      message,
+      this.mapping?.explain(message) ?? message,
       isWholeLine ? {} : { column: place?.column },
     );
   }
