@@ -2,19 +2,27 @@
 // verdict, its files and every report see the same text.
 
 import querystring from 'node:querystring';
-import { urlPassword } from './find-secrets.ts';
+import { secretsOfVariable, urlPassword } from './find-secrets.ts';
 
 export const masked = '***';
 
 const secrets = new Set<string>();
 /** A password that equals one of these is in every report anyway. */
 const publicNames = new Set(['faultline']);
+/** These may look like secrets, but are part of the paths in messages. */
+const placeVariable = /^(?:PWD|OLDPWD|USER|LOGNAME)$/;
 /** Undefined after a change. */
 let pattern: RegExp | undefined;
 
 export function addSecrets(values: readonly string[]): void {
   for (const value of values) secrets.add(value);
   pattern = undefined;
+}
+
+/** Call this before starting one of the user's tools, which need the whole environment and may repeat any part of it. */
+export function addInheritedSecrets(): void {
+  const variables = Object.entries(process.env).filter(([name]) => !placeVariable.test(name));
+  addSecrets(variables.flatMap(([name, value = '']) => secretsOfVariable(name, value)));
 }
 
 export function addPublicNames(names: readonly string[]): void {
@@ -32,6 +40,14 @@ export function maskSecrets(text: string, hide = (_secret: string): string => ma
   return text
     .replaceAll(pattern, hide)
     .replaceAll(urlPassword, (_whole, start: string, password: string) => start + hide(password));
+}
+
+/** Whether more text could complete a secret, or a URL with a password. */
+export function mayEndInSecret(text: string): boolean {
+  const spellings = knownSecrets().flatMap((secret) => [...spellingsOf(secret), ...inBase64(secret)]);
+  const hasBegun = (spelling: string): boolean =>
+    spelling.split('').some((_, at) => text.endsWith(spelling.slice(0, at + 1)));
+  return /:(?:\/|\/\/[^\s/]*)?$/.test(text) || spellings.some(hasBegun);
 }
 
 /** Masks the strings in JSON data, except for single words, which may be tags. Returns the same object if it has no secret. */
