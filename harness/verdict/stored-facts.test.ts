@@ -121,6 +121,14 @@ it('convicts a store of its errors, with or without its control run', async () =
   expect((await verdictOf(copy)).conclusion).toBe('violation');
 });
 
+it('excuses declared refusals by the shares that its control run has measured', async () => {
+  const copy = await unpackRun('throttled-run');
+  const run = JSON.parse(await readFile(join(copy, 'run.json'), 'utf8'));
+  expect((await verdictOf(copy)).conclusion).toBe('valid');
+  await writeFile(join(copy, 'run.json'), JSON.stringify({ ...run, control: { closing: {} } }));
+  expect((await verdictOf(copy)).conclusion).toBe('violation');
+});
+
 it('counts the strikes of a stored storm as its faults', async () => {
   const { sentence } = await verdictOf(join(import.meta.dirname, 'testdata/storm-run'));
   expect(sentence).toContain('is linearizable under 2 partitions');
