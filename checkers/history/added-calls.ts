@@ -7,7 +7,7 @@ export const addedField = 'faultline/added';
 
 export type AddedMark = 'lap' | 'failover' | 'write-once' | 'deletes' | 'final' | typeof earlyTimeoutMark;
 
-/** The mark on the completion of a call that Faultline ended before the test's timeout, and on its client's later calls in that fault. */
+/** The mark on the calls that a thread makes while a replaced call of its own is open, and on the completion of one that is ended early. */
 export const earlyTimeoutMark = 'early-timeout';
 
 export function timedOutEarly(history: History, invocation: number): boolean {

@@ -25,7 +25,7 @@ export interface Workload {
   readonly generator: OpGenerator;
   /** Runs after all faults are healed. Its operations do not count toward coverage. */
   readonly finalGenerator?: OpGenerator;
-  /** The final generator also gets the events of the phases before it. */
+  /** The final generator also gets the events of the phases before it, with the late `ok` of a call that timed out early. */
   readonly finalSeesAll?: true;
   /** Follows the final phase after a time without calls, and has a final timeout of its own. It gets all earlier events. */
   readonly recheck?: { readonly quietTimeMs: number; readonly generator: OpGenerator };

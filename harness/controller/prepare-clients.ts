@@ -1,6 +1,5 @@
 // Decides which node each client thread talks to, and which of the workload's calls it leaves out.
 
-import { earlyTimeoutMark } from '../../checkers/history/added-calls.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { defined } from '../core/defined.ts';
 import type { Node, NodeName } from '../core/environment.ts';
@@ -51,10 +50,7 @@ export function prepareClients(test: RunningTest, stream: Stream): Clients {
       nodeOf,
       openClient: (thread, _process, signal) =>
         openClient(plan, findNode(thread), signal, (node) => early?.avoids(thread, node) === true),
-      ...(early && {
-        watchCall: (call) => early.watch(call),
-        markOf: (thread) => (early.hasFreed(thread) ? earlyTimeoutMark : undefined),
-      }),
+      ...(early && { watchCall: (call) => early.watch(call) }),
       opTimeoutMs: summary.opTimeoutMs,
       isLeftOut: (planned, now) => isStopped?.(planned, now) === true || refused?.isLeftOut(planned) === true,
       findReplyMismatch: workload.findReplyMismatch,

@@ -19,7 +19,7 @@ import type { KeyHistory } from './key-history.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import type { Operations } from './operations.ts';
 import { processName } from './process-names.ts';
-import { maxRows } from './rows.ts';
+import { maxLanes, maxRows, rowsBy } from './rows.ts';
 import { threadsOf } from './threads.ts';
 
 const rowHeight = 34;
@@ -46,7 +46,9 @@ export function keyPicture(
   const { operations, shown } = history;
   const { spans } = operations.data;
   const threads = threadsOf(operations, maxRows);
-  const threadOf = (op: number): number => threads[op] as number;
+  // The open call of a replaced client overlaps the later calls of its thread.
+  const { lane } = rowsBy('thread', operations);
+  const threadOf = (op: number): number => threads[op]! * maxLanes + lane[op]!;
   const rows = [...new Set(shown.map(threadOf))].sort((a, b) => a - b);
   const bars = shown.map(
     (op): Bar => ({

@@ -8,7 +8,7 @@ export type RowKind = (typeof rowKinds)[number];
 
 /** The timeline shows this many rows at a time. */
 export const maxRows = 40;
-const maxLanes = 8;
+export const maxLanes = 8;
 
 export interface Rows {
   readonly kind: RowKind;

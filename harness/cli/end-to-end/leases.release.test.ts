@@ -49,10 +49,10 @@ describe('a lease on the wall clock', { timeout: 400_000 }, () => {
 });
 
 it.each([
-  ['', ['fail', 'invoke']],
+  ['', ['invoke']],
   [' --without early-timeouts', []],
 ])(
-  'a reader at a paused leader times out early, and is marked from then on%s',
+  "a reader at a paused leader is replaced, and its thread's next calls are marked%s",
   async (flags, types) => {
     await run(`--nemesis pause --fault-calls [[1600,"pause","leader"]] --seed 1${flags}`);
     const history = await readFile(join(place.path, 'faultline-runs/latest/history.jsonl'), 'utf8');

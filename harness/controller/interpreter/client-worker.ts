@@ -32,6 +32,7 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
   let sending: TimedCall | undefined;
   let isStopping = false;
   let isTimedOutEarly = false;
+  let knownStartupMs = 0;
   /** Reused for all calls until it is aborted. */
   let abort = new AbortController();
 
@@ -45,7 +46,7 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
     if (abort.signal.aborted) abort = new AbortController();
     const { startupMs } = client;
     const earlierMs = startupMs?.() ?? 0;
-    isTimedOutEarly = false;
+    knownStartupMs = earlierMs;
     sending = attempt<unknown>({
       abort,
       timers,
@@ -70,7 +71,13 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
       isStopping = true;
       opening?.giveUp();
     },
-    /** Ends the call that has been sent, if there is one, before its timeout. */
+    /** Whether the client is connecting, or its process has been starting since the call was sent or this was last asked. */
+    isStarting(): boolean {
+      const earlierMs = knownStartupMs;
+      knownStartupMs = current?.startupMs?.() ?? 0;
+      return opening !== undefined || knownStartupMs > earlierMs;
+    },
+    /** Ends the worker's last call before its timeout. */
     timeOutEarly(): void {
       isTimedOutEarly = true;
       sending?.giveUp();

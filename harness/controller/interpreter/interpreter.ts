@@ -2,8 +2,8 @@
 // generator with them. The recorded interval contains the real one: an invocation is recorded before anything is sent, a
 // completion after the answer has arrived. Does not depend on the system under test or the meaning of the calls.
 
-import { type AddedMark, addedField } from '../../../checkers/history/added-calls.ts';
-import type { Call, Op } from '../../../checkers/history/operation.ts';
+import { addedField, earlyTimeoutMark } from '../../../checkers/history/added-calls.ts';
+import type { Call, Op, Process } from '../../../checkers/history/operation.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { Stream } from '../../core/random.ts';
 import type { Client } from '../../core/system.ts';
@@ -11,7 +11,7 @@ import { type Clock, nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts
 import { type EventLoopLag, measureEventLoopLag } from '../../core/time/event-loop-lag.ts';
 import { type Cancel, realTimers, type Timers } from '../../core/time/run-time.ts';
 import { stepField } from '../../facts/scenario-end.ts';
-import type { OpGenerator, Planned, Thread } from '../../generator/generator.ts';
+import type { OpGenerator, Planned } from '../../generator/generator.ts';
 import type { MarkedCall, StepHooks } from '../../generator/marks.ts';
 import { Roster } from '../../generator/thread-roster.ts';
 import { askNext, updateWith } from '../../generator/validate.ts';
@@ -55,10 +55,8 @@ export interface InterpreterOptions extends ReplyRules {
   readonly stream?: Stream;
   /** A call for which this is true is neither made nor recorded, unless it is a script's. The generator sees it fail at once. */
   readonly isLeftOut?: (planned: Planned, now: number) => boolean;
-  /** Gets each call of a client once it is recorded, and may end it before its timeout. */
+  /** Gets each call of a client once it is recorded, and may replace its client. */
   readonly watchCall?: (call: OpenCall) => void;
-  /** The mark of a client's call to which the generator has given none. */
-  readonly markOf?: (thread: number) => AddedMark | undefined;
   /** Each thread draws from its own fork of `stream`. */
   readonly hasThreadStreams?: boolean;
   /** Gets a function that passes news to the generator, as an event of the nemesis that is not recorded, and asks it again. */
@@ -91,6 +89,9 @@ export function interpret(options: InterpreterOptions): Promise<InterpreterRepor
 /** The polling interval for a generator that is pending with no wake-up time. */
 const POLL_NANOS = nanosPerMs;
 
+/** Each replaced call holds a connection. Beyond this many for one thread, the oldest times out early. */
+const maxReplacedCalls = 4;
+
 /** An op under construction. Members are set one by one, which is faster than spreading for this hot path. */
 type Unfinished = { -readonly [Member in keyof Op]: Op[Member] };
 
@@ -102,16 +103,21 @@ function withoutCall(op: Op): Op {
   return op.type === 'invoke' ? { ...borrowed, type: 'invoke' } : { ...borrowed, ...leftOut };
 }
 
+/** Final reads must follow every write that may yet be acknowledged. */
+const beginsFinalPhase = ({ thread, call }: Planned): boolean =>
+  thread === 'nemesis' && call.f === 'phase' && call.value === 'final';
+
 const leftOut = { type: 'fail', error: { code: 'left-out' } } as const;
 
 class Interpretation {
   readonly #options: InterpreterOptions;
   readonly #timers: Timers;
   readonly #roster: Roster;
-  readonly #workers: readonly ClientWorker[];
+  readonly #workers: ClientWorker[];
+  /** By thread, the workers that it has left to wait for an answer, oldest first. */
+  readonly #replaced: readonly Set<ClientWorker>[];
   readonly #discarded: DiscardedClients;
-  readonly #open = new Map<Thread, Op>();
-  readonly #openSteps = new Map<Thread, StepHooks>();
+  readonly #open = new Set<Process>();
   #generator: OpGenerator;
   #index = 0;
   /** The generator is not asked any more. */
@@ -133,6 +139,7 @@ class Interpretation {
     this.#roster = new Roster(options.threads, options.stream ?? Stream.of(0), options.hasThreadStreams);
     this.#discarded = discardedClients(this.#timers, options.opTimeoutMs);
     this.#workers = Array.from({ length: options.threads }, (_, thread) => this.#worker(thread));
+    this.#replaced = this.#workers.map(() => new Set());
     this.#generator = options.generator;
   }
 
@@ -197,6 +204,8 @@ class Interpretation {
       } else if (next.op.time > now) {
         this.#generator = next.kept ?? this.#generator;
         this.#wait(now, next.op.time);
+      } else if (beginsFinalPhase(next.op) && this.#replaced.some(({ size }) => size > 0)) {
+        this.#generator = next.kept ?? this.#generator;
       } else {
         this.#generator = next.rest;
         this.#begin(next.op, now);
@@ -229,13 +238,10 @@ class Interpretation {
   }
 
   #begin(planned: MarkedCall, now: number): void {
-    const { thread, step } = planned;
-    if (step !== undefined) {
-      step.begin();
-      this.#openSteps.set(thread, step);
-    } else if (this.#options.isLeftOut?.(planned, now) === true) {
+    const { step } = planned;
+    if (step === undefined && this.#options.isLeftOut?.(planned, now) === true)
       return this.#leaveOut(planned, now);
-    }
+    step?.begin();
     this.#invoke(planned);
   }
 
@@ -248,22 +254,49 @@ class Interpretation {
     if (call.key !== undefined) invoked.key = call.key;
     if (call.value !== undefined) invoked.value = call.value;
     if (node !== undefined) invoked.node = node;
-    const mark = added ?? (thread === 'nemesis' ? undefined : this.#options.markOf?.(thread));
+    const isFreed = thread !== 'nemesis' && this.#replaced[thread]?.size !== 0;
+    const mark = added ?? (isFreed ? earlyTimeoutMark : undefined);
     if (step?.place !== undefined) invoked.ext = { [stepField]: step.place };
     else if (mark !== undefined) invoked.ext = { [addedField]: mark };
     const invocation = this.#record(invoked);
-    this.#open.set(thread, invocation);
-    if (thread === 'nemesis') this.#injectFault(call);
+    this.#open.add(process);
+    if (thread === 'nemesis') this.#injectFault(call, invocation, step);
     else this.#send(thread, call, invocation, step);
     this.#update(step === undefined ? invocation : withoutCall(invocation));
   }
 
   #send(thread: number, call: Call, invocation: Op, step: StepHooks | undefined): void {
     const worker = this.#workers[thread] as ClientWorker;
-    const ended = (end: CallEnd): void => this.#callEnded(thread, call, end);
+    const ended = (end: CallEnd): void => {
+      const { completion, clientIsSpent, problem } = completionOf(call, end, this.#options);
+      const wasReplaced = this.#replaced[thread]?.delete(worker) === true;
+      if (clientIsSpent || wasReplaced) worker.discardClient();
+      this.#completed++;
+      this.#complete(invocation, completion, step);
+      if (problem !== undefined) this.#fail(problem);
+    };
     worker.invoke(Number(invocation.process), call, ended, step?.isDirect);
-    if (step === undefined)
-      this.#options.watchCall?.({ thread, invocation, giveUp: () => worker.timeOutEarly() });
+    const replaceClient = (): boolean => this.#replaceClient(thread, call, invocation);
+    if (step === undefined) this.#options.watchCall?.({ thread, invocation, replaceClient });
+  }
+
+  /** The generator sees a timeout. The history gets nothing until the call ends. */
+  #replaceClient(thread: number, call: Call, invocation: Op): boolean {
+    const worker = this.#workers[thread] as ClientWorker;
+    if (worker.isStarting()) return false;
+    const replaced = this.#replaced[thread] as Set<ClientWorker>;
+    if (replaced.size === maxReplacedCalls) replaced.values().next().value?.timeOutEarly();
+    replaced.add(worker);
+    this.#workers[thread] = this.#worker(thread);
+    this.#roster.retire(thread);
+    this.#roster.release(thread);
+    try {
+      this.#update(this.#completionOp(invocation, completionOf(call, { kind: 'timeout' }).completion));
+    } catch (error) {
+      this.#fail(error);
+    }
+    this.#soon();
+    return true;
   }
 
   #leaveOut({ thread, call, added }: MarkedCall, time: number): void {
@@ -282,7 +315,7 @@ class Interpretation {
     this.#soon();
   }
 
-  #injectFault(call: Call): void {
+  #injectFault(call: Call, invocation: Op, step: StepHooks | undefined): void {
     const { nemesis, nemesisTimeoutMs = 60_000 } = this.#options;
     this.#openFault = attempt({
       timers: this.#timers,
@@ -290,41 +323,36 @@ class Interpretation {
       act: (signal) => nemesis.invoke(call, signal),
       ended: (end) => {
         this.#openFault = undefined;
-        this.#complete('nemesis', this.#faultWasCutShort ? faultCutShort : faultCompletion(end));
+        this.#complete(invocation, this.#faultWasCutShort ? faultCutShort : faultCompletion(end), step);
       },
     });
   }
 
-  #callEnded(thread: number, call: Call, end: CallEnd): void {
-    const { completion, clientIsSpent, problem } = completionOf(call, end, this.#options);
-    if (clientIsSpent) this.#workers[thread]?.discardClient();
-    this.#completed++;
-    this.#complete(thread, completion);
-    if (problem !== undefined) this.#fail(problem);
+  #completionOp(invocation: Op, completion: Completion): Op {
+    const { process, f, key } = invocation;
+    const { type, value, error, found, ext, node = invocation.node } = completion;
+    const completed: Unfinished = { index: this.#index, time: this.#options.clock.now(), type, process, f };
+    if (value !== undefined) completed.value = value;
+    if (error !== undefined) completed.error = error;
+    if (found !== undefined) completed.found = found;
+    if (ext !== undefined) completed.ext = ext;
+    if (key !== undefined) completed.key = key;
+    if (node !== undefined) completed.node = node;
+    return completed;
   }
 
-  #complete(thread: Thread, completion: Completion): void {
-    const time = this.#options.clock.now();
-    const invocation = this.#open.get(thread);
-    const step = this.#openSteps.get(thread);
-    this.#open.delete(thread);
-    this.#openSteps.delete(thread);
+  #complete(invocation: Op, completion: Completion, step: StepHooks | undefined): void {
+    const thread = this.#roster.threadOf(invocation.process);
+    const wasReplaced = this.#roster.processOf(thread) !== invocation.process;
+    this.#open.delete(invocation.process);
     try {
-      if (invocation === undefined)
-        throw new Error(`thread ${thread} completed a call that is not in flight`);
-      const { process, f, key } = invocation;
-      const { type, value, error, found, ext, node = invocation.node } = completion;
-      const completed: Unfinished = { index: this.#index, time, type, process, f };
-      if (value !== undefined) completed.value = value;
-      if (error !== undefined) completed.error = error;
-      if (found !== undefined) completed.found = found;
-      if (ext !== undefined) completed.ext = ext;
-      if (key !== undefined) completed.key = key;
-      if (node !== undefined) completed.node = node;
-      const op = this.#record(completed);
-      if (completion.type === 'info') this.#roster.retire(thread);
-      this.#roster.release(thread);
-      this.#update(step === undefined ? op : withoutCall(op));
+      const op = this.#record(this.#completionOp(invocation, completion));
+      if (!wasReplaced) {
+        if (op.type === 'info') this.#roster.retire(thread);
+        this.#roster.release(thread);
+      }
+      // The generator has seen a replaced call time out, but the final reads must know of every acknowledged write.
+      if (!wasReplaced || op.type === 'ok') this.#update(step === undefined ? op : withoutCall(op));
       step?.end(op);
     } catch (error) {
       this.#fail(error);

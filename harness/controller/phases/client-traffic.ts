@@ -23,6 +23,7 @@ export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator 
   const lapOpensAtMs = lap && isStalled === undefined ? Math.max(0, warmUpMs - lap.lengthMs) : undefined;
   const sizeSearch = startSearch(test);
   const wrappers = [
+    withoutLateAnswers,
     onClients,
     lap ? inLaps(lap, paced, lapOpensAtMs) : paced,
     outages && quietDuringOutages(faults.map(({ band }) => band)),
@@ -35,6 +36,16 @@ export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator 
   ];
   return pipe(calls, ...wrappers.filter((each) => each !== undefined));
 }
+
+/** A workload gets one completion for each call, which for a replaced client is a timeout. */
+export const withoutLateAnswers: Wrapper = wrapper(undefined, {
+  next: (self, context) => self.pass(self.inner.next(context)),
+  update(self, context, event) {
+    const isLate =
+      event.type === 'ok' && context.processOf(context.threadOf(event.process)) !== event.process;
+    return isLate ? self : self.around(self.inner.update(context, event));
+  },
+});
 
 function unless(isHeld: () => boolean): Wrapper {
   return wrapper(undefined, {

@@ -35,7 +35,7 @@ it.each<[Partial<TestConfig>, boolean]>([
   [{}, true],
   [{ nemesis: ['pause'] }, true],
   [{ nemesis: ['kill'] }, false],
-  [{ nemesis: ['storm', 'partition'] }, false],
+  [{ nemesis: ['storm', 'kill'] }, true],
   [{ nodes: 2 }, false],
   [{ opTimeoutMs: 1_000 }, false],
   [{ workload: 'actions' }, false],

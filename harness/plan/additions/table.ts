@@ -25,7 +25,7 @@ export interface Addition {
   readonly needs: (test: Test) => boolean;
 }
 
-const silencingFaults = ['partition', 'pause', 'freeze'];
+const silencingFaults = ['partition', 'pause', 'freeze', stormFault];
 /** Such a timeout frees clients soon enough. Campaigns measure a store with it, and scale their trials to the result. */
 const maxShortTimeoutMs = 1_000;
 
@@ -52,13 +52,11 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
   },
   'early-timeouts': {
     about:
-      'shorter timeouts for a few stuck calls, so that both sides of a partition or pause get reads and writes',
+      'new clients in place of stuck ones, so that reads and writes go on in a partition, pause or storm',
     needs: (test) =>
       test.hasQuorum &&
       test.config.opTimeoutMs > maxShortTimeoutMs &&
       test.faults.some((fault) => silencingFaults.includes(fault)) &&
-      // A storm paces its clients itself, and most of its cuts are shorter than an election.
-      !test.faults.includes(stormFault) &&
       test.workload.progressCalls !== undefined &&
       test.config.workload !== actions,
   },
