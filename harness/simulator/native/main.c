@@ -150,6 +150,7 @@ static int simulate(void) {
   prepareCalls();
   const char *directory = options.directory == NULL ? controller : options.directory;
   Process *first = startFirstProcess(options.program, directory);
+  trapOwnCounter();
   if (options.serves) beginServing(options.root, first);
   const int status = runUntilEnd(first);
   for (int i = 0; i < machineCount; i++) killMachine(&machines[i]);

@@ -78,6 +78,7 @@ static bool runTool(char *const arguments[]) {
   const pid_t child = fork();
   if (child < 0) failCall("fork");
   if (child == 0) {
+    prctl(PR_SET_TSC, PR_TSC_ENABLE); // the trap survives `exec`, and the dynamic loader reads the counter
     execvp(arguments[0], arguments);
     _exit(127);
   }

@@ -42,6 +42,13 @@ void tryCounter(void) {
   isTrapped = WIFEXITED(status) && WEXITSTATUS(status) == TRAPPED;
 }
 
+// Not on arm64, where no gain has been measured, and not with AddressSanitizer, whose allocator reads the clock.
+void trapOwnCounter(void) {
+#if defined(__x86_64__) && !defined(__SANITIZE_ADDRESS__)
+  if (isTrapped) prctl(PR_SET_TSC, PR_TSC_SIGSEGV);
+#endif
+}
+
 void trapCounter(const Injection *injection) {
   if (isTrapped) injectCall(injection, SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0, 0);
 }

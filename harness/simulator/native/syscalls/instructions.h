@@ -7,6 +7,11 @@
 
 /** Checks whether the kernel can trap the counter. It cannot on some virtual machines, or on arm64 before Linux 6.12. */
 void tryCounter(void);
+/**
+ * If only the tracees trap the counter, each switch to or from the simulator writes a control register, which a hypervisor may intercept.
+ * After this call, the simulator and its untraced children may read only coarse clocks: the vDSO's others crash them.
+ */
+void trapOwnCounter(void);
 /** Called in each newly started executable, because `exec` turns the trap off on arm64. */
 void trapCounter(const Injection *injection);
 /** Patches the instructions that cannot be trapped, in a newly started executable. */
