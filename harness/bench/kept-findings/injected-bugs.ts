@@ -45,7 +45,7 @@ function testOfMutant({ name, workload = 'register', nemesis, unmasking }: Mutan
   ];
 }
 
-/** The tuning set of `bench:raft-bugs`. */
+/** The bugs in `raft-rules/testdata/tuning.json`. */
 export function raftBugs(store: string): readonly InjectedBug[] {
   const system = ['--system', './store.mjs', '--settings', 'preVote=true'];
   return readBugSets(store).tuning.map(({ name }) => ({

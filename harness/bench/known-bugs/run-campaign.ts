@@ -23,6 +23,8 @@ export interface Sighting {
 export interface CampaignResult {
   readonly trials: number;
   readonly cpuMs: number;
+  /** The system calls of the nodes in its trials. */
+  readonly calls: number;
   /** Until the first finding was printed. */
   readonly printedCpuMs?: number | undefined;
   /** The first sighting of each bug, by its number. */
@@ -39,6 +41,8 @@ interface CampaignOptions {
   readonly directory: string;
   readonly env: Readonly<Record<string, string>>;
   readonly budgetMs: number;
+  /** It goes on past `budgetMs` until its nodes have made this many system calls. */
+  readonly minCalls?: number;
   readonly onTrial: (line: TrialLine, cpuMs: number) => void;
 }
 
@@ -47,7 +51,7 @@ const nobody = 65_534;
 /** Throws if `fuzz` exits early. */
 export async function runCampaign(
   { system, bugs, needsUser }: Pick<Campaign, 'system' | 'bugs' | 'needsUser'>,
-  { tool, firstSeed, directory, env, budgetMs, onTrial }: CampaignOptions,
+  { tool, firstSeed, directory, env, budgetMs, minCalls = 0, onTrial }: CampaignOptions,
 ): Promise<CampaignResult> {
   await mkdir(directory, { recursive: true });
   const dropsRoot = needsUser === true && process.getuid?.() === 0;
@@ -61,7 +65,7 @@ export async function runCampaign(
   });
   const found = new Map<number, Sighting>();
   const others: TrialLine[] = [];
-  let [trials, cpuMs, lastSampleMs, isDone] = [0, 0, 0, false];
+  let [trials, cpuMs, calls, lastSampleMs, isDone] = [0, 0, 0, 0, false];
   // The time of a simulator that was killed vanishes from the process tree, so only increases count.
   const sample = (): void => {
     const sampleMs = treeCpuMs(child.pid ?? 0);
@@ -81,6 +85,7 @@ export async function runCampaign(
     const { seed, finding, kept: run } = line;
     sample();
     trials++;
+    calls += line.events;
     onTrial(line, cpuMs);
     if (finding?.kind === 'violation') {
       const sighting = { seed, cpuMs, run };
@@ -89,14 +94,14 @@ export async function runCampaign(
       for (const { number } of shown) found.set(number, found.get(number) ?? sighting);
       if (shown.length === 0) others.push(line);
     } else if (finding?.kind === 'harness') others.push(line);
-    isDone = cpuMs >= budgetMs || found.size === bugs.length;
+    isDone = (cpuMs >= budgetMs && calls >= minCalls) || found.size === bugs.length;
     if (!isDone) continue;
     clearInterval(sampler);
     child.kill('SIGINT');
   }
   const { stderr } = await child;
   if (!isDone) throw new Error(`faultline ${argv.join(' ')} stopped: ${stderr.split('\n').at(-1)}`);
-  return { trials, cpuMs, printedCpuMs, found, others };
+  return { trials, cpuMs, calls, printedCpuMs, found, others };
 }
 
 /** Without a saved run, only its violations and faults are known. */

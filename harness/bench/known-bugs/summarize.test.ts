@@ -15,7 +15,13 @@ function result(...seconds: readonly number[]): CampaignResult {
   const sightings = seconds.map(
     (each, bug) => [bug, { seed: 1, cpuMs: 1_000 * each, run: undefined }] as const,
   );
-  return { trials: 1, cpuMs: 0, others: [], found: new Map(sightings.filter(([, { cpuMs }]) => cpuMs > 0)) };
+  return {
+    calls: 0,
+    trials: 1,
+    cpuMs: 0,
+    others: [],
+    found: new Map(sightings.filter(([, { cpuMs }]) => cpuMs > 0)),
+  };
 }
 
 it('compares medians, in which a miss is the longest time, for the bugs that both builds find', () => {
