@@ -1,6 +1,7 @@
 // The record of a nemesis call, which is the value of its completion. Everything that reads a record parses it here. Pure.
 
 import { isJsonObject, type Json } from '../json.ts';
+import { parseTrigger } from './trigger.ts';
 
 /** Undefined for a value of another type. */
 type Reader<Value> = (value: Json | undefined) => Value | undefined;
@@ -101,6 +102,8 @@ const evidenceMembers = {
   /** The function or log line that the node had reached, and the time that the call waited for that before it acted. */
   reached: text,
   waitedMs: number,
+  /** The event at which the call was made. */
+  trigger: parseTrigger,
   /** What was seen on each node, and on each link, such as `n1→n2`. */
   nodes,
   links: json,
@@ -137,8 +140,12 @@ const evidenceMembers = {
   between: listOf(texts),
   rule: objectOf({ kind: text, delayMs: number }),
 
+  /** `hold`: the message. */
+  held: parseTrigger,
+
   /** `storm`: the election time that it assumes, and the clients' pace. */
   conditions: objectOf({ electionMs: number, clients: text }),
+  burst: json,
   /** `crash-voter`: the links that it cut, the nodes that it restarted, and those that asked for the vote. */
   cut: json,
   programs: nodes,

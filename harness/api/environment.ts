@@ -16,6 +16,8 @@ export type Capability =
   | LinkRule['kind']
   | SyscallFault['kind']
   | 'cut-clients'
+  /** Can hold back a single message. */
+  | 'hold'
   | 'power'
   | 'freeze'
   | 'cpu'

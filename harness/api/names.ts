@@ -42,6 +42,7 @@ export type FaultName = OrAnyString<
   | 'reset'
   | 'duplicate'
   | 'reorder'
+  | 'hold'
   | 'crash-voter'
   | 'storm'
   | 'catch-up'

@@ -56,6 +56,4 @@ export interface Net {
   heal(): Promise<Evidence>;
   /** The links on which the system has had traffic lately. Absent if unknown. */
   linksInUse?(): readonly Link[];
-  /** Resolves while a reply is on its way on one of the links, or to undefined after the timeout. Absent if messages cannot be seen. */
-  awaitReply?(links: readonly Link[], timeoutMs: number): Promise<Link | undefined>;
 }

@@ -1,5 +1,6 @@
 // What a scenario is given: the verbs with which it orders faults and calls. docs/reference/scenarios.md describes each.
 
+import type { MessageEvent, Trigger, TriggerEvent } from '../../checkers/faults/trigger.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { NodeStatus } from './system.ts';
 
@@ -46,12 +47,40 @@ export type FaultVerbName =
   | ('upgrade' | 'downgrade' | 'settleUpgrade' | 'installSnapshot' | 'takeSnapshot' | 'settleSnapshots')
   | ('transferLeader' | 'settleLeader' | 'shrink' | 'shrinkTwice' | 'shrinkCutOff' | 'grow')
   | ('stopGroup' | 'startGroup' | 'moveShard' | 'returnShard' | 'leaveGroup' | 'joinGroup')
+  | 'releaseHeld'
   | ('strobeClock' | 'resetClock' | 'resetMonotonic');
 
 /** The calls of the built-in workloads that a scenario can make. */
 export type CallVerbName =
   | ('read' | 'write' | 'cas' | 'add' | 'acquire' | 'release' | 'generate' | 'transfer' | 'txn' | 'echo')
   | ('get' | 'put' | 'create' | 'update' | 'delete' | 'batch' | 'list');
+
+/** Waits for the next such event of one of these nodes, and takes the action at that point. After a timeout, the action gets no trigger. */
+export interface TriggerVerb {
+  (nodes: Nodes, event: TriggerEvent, options?: { readonly to?: Nodes }): Promise<Trigger>;
+  (
+    nodes: Nodes,
+    event: TriggerEvent,
+    options: { readonly to?: Nodes; readonly timeoutMs: number },
+  ): Promise<Trigger | undefined>;
+  <Result>(
+    nodes: Nodes,
+    event: TriggerEvent,
+    action: (trigger: Trigger) => Result,
+    options?: { readonly to?: Nodes },
+  ): Promise<Awaited<Result>>;
+  <Result>(
+    nodes: Nodes,
+    event: TriggerEvent,
+    action: (trigger: Trigger | undefined) => Result,
+    options: { readonly to?: Nodes; readonly timeoutMs: number },
+  ): Promise<Awaited<Result>>;
+}
+
+export interface HeldMessage {
+  /** Delivers it, and all that has followed it on its connection. */
+  release(): Promise<void>;
+}
 
 type Truthy<Value> = Exclude<Value, false | null | undefined>;
 
@@ -78,6 +107,17 @@ export interface BuiltInVerbs
       timeoutMs: number,
     ): Promise<Truthy<Result> | undefined>;
   };
+  /** A crash or a cut in the action stops the message, and a power loss undoes the sync. */
+  readonly before: TriggerVerb;
+  /** The message arrives, and the sync is complete, whatever the action does. */
+  readonly after: TriggerVerb;
+  /** Waits for the next such message, by default any, and holds it back. After a timeout, nothing is held. */
+  readonly hold: (
+    from: Nodes,
+    to: Nodes,
+    event?: MessageEvent,
+    options?: { readonly timeoutMs?: number },
+  ) => Promise<HeldMessage>;
   /** Waits in the run's time, which may be simulated. */
   readonly sleep: (ms: number) => Promise<void>;
   /** Lets the workload's clients run beside the scenario. */

@@ -5,7 +5,6 @@ import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { HarnessMeasures } from '../api/run.ts';
 import { clockFromNow } from '../core/time/run-time.ts';
 import type { Nemesis } from '../nemesis/nemesis.ts';
-import { rareStep } from '../nemesis/storm/waits.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { NodeLifecycle } from './cluster/node-lifecycle.ts';
 import { watchViolations } from './fail-fast/watch-violations.ts';
@@ -23,7 +22,7 @@ import type { RunState } from './state/run-state.ts';
 
 /** Every fault is healed before this returns or throws. */
 export async function operate(cluster: Cluster, observers: Observers): Promise<HarnessMeasures> {
-  const { plan, environment, time, state } = cluster;
+  const { plan, time, state } = cluster;
   using streams = runStreams(plan, time);
   const clock = clockFromNow(time);
   const clients = prepareClients(cluster, streams.operations);
@@ -33,7 +32,7 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
   const { context } = nemesis;
   const { extraMs } = recovery.schedule;
   const lifecycle = new NodeLifecycle({ ...cluster, context, clock, extraMs }, nemesis.composed);
-  const executor = prepareScript(cluster, clients, context, clock);
+  const executor = prepareScript(cluster, clients, nemesis, clock);
   const violations = watchViolations(cluster, observers);
   // Each part supplies some members of `ScheduleOptions`. The nemesis's `faults` replace the plan's names for them.
   const generator =
@@ -62,10 +61,7 @@ export async function operate(cluster: Cluster, observers: Observers): Promise<H
       nemesisTimeoutMs: nemesis.timeoutMs,
       isLeftOut: (planned, now) =>
         executor?.excludes(planned) === true || clients.interpreter.isLeftOut?.(planned, now) === true,
-      subscribe(notify) {
-        environment.steps?.onAlarm((step) => notify(rareStep(step)));
-        executor?.subscribe(notify);
-      },
+      subscribe: (wake) => executor?.subscribe(wake),
       clock,
       timers: time.timers,
       measureLag: () => time.measureLag(),

@@ -19,13 +19,14 @@ import {
   type RunView,
 } from '../nemesis/fault-context.ts';
 import { WriteEvidence } from '../nemesis/leaders/write-evidence.ts';
-import type { Nemesis } from '../nemesis/nemesis.ts';
+import type { FaultCall, Nemesis } from '../nemesis/nemesis.ts';
 import { planOutages } from '../nemesis/outages.ts';
 import { nodeStates } from '../nemesis/process/node-states.ts';
-import { noRaftMessages, type RaftMessages } from '../nemesis/raft-messages.ts';
+import type { RaftMessages } from '../nemesis/raft-messages.ts';
 import { faultBands, makeFault } from '../nemesis/registry.ts';
 import { trackReachedNodes } from '../nemesis/roles/reached-roles.ts';
 import { withoutCompleted } from '../nemesis/roles/role-context.ts';
+import { Triggers } from '../nemesis/triggers/triggers.ts';
 import { isKnownViolation, majorityCheck, majoritySignature } from '../verdict/names.ts';
 import type { ScheduleOptions } from './phases/schedule-options.ts';
 import type { RunningTest } from './state/running-test.ts';
@@ -53,7 +54,9 @@ export function prepareNemesis(
 ): PreparedNemesis {
   const { plan, environment, time } = test;
   const writes = new WriteEvidence(plan.workload.reads);
+  const triggers = new Triggers({ moments: environment.moments, raft, timer: time });
   let callTimeMs = 0;
+  let current: FaultCall | undefined;
   const basic = basicContext(withoutCompleted(environment, plan.system), plan.system, time);
   const isRunning = ({ node }: LeaderClaim): boolean => context.nodeStates.state(node) === 'running';
   const context: FaultContext = {
@@ -63,14 +66,18 @@ export function prepareNemesis(
     settings: planSettings(plan),
     hostClockMs: () => time.wallMs(),
     stream,
-    run: viewRun(test, () => callTimeMs),
+    run: {
+      ...viewRun(test, () => callTimeMs),
+      isTimed: () => (current?.trigger ?? current?.isTimed) !== undefined,
+    },
     // A node that was just killed or paused still has recent appends.
     leaderEvidence: {
       writes,
       appends: { leadersAmong: (nodes) => raft.leadersAmong(nodes)?.filter(isRunning) },
     },
     // A fault needs slow links to act between two messages.
-    raft: environment.lacks('delay') === undefined ? raft : noRaftMessages,
+    canAimBetweenMessages: () => environment.lacks('delay') === undefined && raft.isLive,
+    triggers,
     simulator: environment,
   };
   if (needsRareCode(plan.faults, plan.faultTargets)) environment.rareCode?.watch();
@@ -83,18 +90,20 @@ export function prepareNemesis(
   // A busy kernel may take long to release a disk that has lost power.
   const diskMs = plan.faults.includes('power') ? diskTimeoutMs : 0;
   const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(laps ? [laps] : [])];
+  const composed = composeNemesis(parts, {
+    timer: time,
+    timeoutMs: callTimeoutMs + diskMs + restartMs,
+    stopGraceMs,
+  });
   return {
     context,
-    composed: composeNemesis(parts, {
-      timer: time,
-      timeoutMs: callTimeoutMs + diskMs + restartMs,
-      stopGraceMs,
-    }),
+    composed: { ...composed, invoke: (call, signal) => composed.invoke((current = call), signal) },
     timeoutMs: interpreterTimeoutMs + (laps?.nemesis.timeoutMs ?? 0) + restartMs + stopGraceMs,
     schedule: { faults, outages: planOutages(plan, environment, stream) },
     observe(op) {
       if (op.process === 'nemesis' && op.type === 'invoke') callTimeMs = Math.floor(op.time / nanosPerMs);
       writes.observe(op);
+      triggers.observe(op);
     },
   };
 }
@@ -120,7 +129,10 @@ function planSettings(plan: TestPlan): FaultSettings {
   };
 }
 
-function viewRun({ plan, environment, state }: RunningTest, callTimeMs: () => number): RunView {
+function viewRun(
+  { plan, environment, state }: RunningTest,
+  callTimeMs: () => number,
+): Omit<RunView, 'isTimed'> {
   return {
     intend: async (intent) => state.directory.intend(intent),
     activeFaults: () =>

@@ -2,8 +2,8 @@
 
 import type * as api from '../api/environment.ts';
 import type { NodeName, Node as PublicNode } from '../api/node.ts';
+import type { MomentWatch } from './moment-watch.ts';
 import type { FileSet } from './output-files.ts';
-import type { StepWatch } from './step-watch.ts';
 import type { TrafficTap } from './traffic-tap.ts';
 
 export type * from '../api/environment.ts';
@@ -44,7 +44,7 @@ export interface Environment extends api.Environment {
   readonly nodes: readonly Node[];
   /** Absent if the environment cannot see what nodes send each other. */
   readonly trafficTap?: TrafficTap;
-  readonly steps?: StepWatch;
+  readonly moments?: MomentWatch;
   /** Makes a crash that follows strike at once. Absent if crashes never wait for a moment of their own. */
   readonly strikeNow?: () => void;
   /** The nodes that were refused a connection or a name outside the run's network. Never rejects. */

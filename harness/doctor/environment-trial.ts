@@ -154,6 +154,8 @@ const steps: Readonly<Record<Exclude<Capability, OfLinks>, readonly ((node: Node
   'slow-disk': syscallFaultSteps({ kind: 'slow-disk', maxSyncMs: 10 }),
   'disk-error': syscallFaultSteps({ kind: 'disk-error', failing: 'syncs' }),
   'slow-thread': syscallFaultSteps({ kind: 'slow-thread', activity: 'thread', delayMs: 10 }),
+  // It needs nothing of the machine but the simulator.
+  hold: [],
   clock: [tryClock],
   'clock-monotonic': [
     ({ clock }) => offered(clock?.setMonotonicRate?.bind(clock))(1.1),

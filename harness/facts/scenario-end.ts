@@ -4,6 +4,8 @@ export type ScenarioEnd = {
   readonly steps: number;
   /** The keys that clients other than Faultline's may have changed. */
   readonly outsideKeys?: readonly string[];
+  /** The places of the triggers whose event did not come within their timeout. */
+  readonly missedTriggers?: readonly string[];
 } & (
   | { readonly kind: 'finished' }
   | {

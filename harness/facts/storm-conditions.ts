@@ -6,9 +6,11 @@ import type { Json } from '../../checkers/json.ts';
 
 export const stormFault = 'storm';
 export const [startStorm, stopStorm] = ['start-storm', 'stop-storm'] as const;
+/** It injects nothing: the clients of one node make some writes at once. */
+export const burstCall = 'burst';
 
 /** A steady stream of writes repairs many bugs before they show. */
-export const clientPaces = ['steady', 'bursts', 'idle', 'reads', 'turns'] as const;
+export const clientPaces = ['steady', 'light', 'bursts', 'idle', 'reads', 'turns'] as const;
 
 const conditionsShape = v.strictObject({
   /** About how long the store takes to replace its leader. */
@@ -23,11 +25,29 @@ export function parseConditions(value: Json | undefined): Conditions | undefined
   return parsed.success ? parsed.output : undefined;
 }
 
+const burstShape = v.strictObject({
+  /** The node first gets a read, and so does every other after the next write. */
+  probes: v.exactOptional(v.boolean()),
+  node: v.string(),
+  writes: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+});
+
+export type Burst = Readonly<v.InferOutput<typeof burstShape>>;
+
+export function parseBurst(value: Json | undefined): Burst | undefined {
+  return v.is(burstShape, value) ? value : undefined;
+}
+
 /** Undefined between storms. */
 export function conditionsAfter(before: Conditions | undefined, op: Op): Conditions | undefined {
   if (op.process !== 'nemesis' || op.type !== 'invoke') return before;
   if (op.f === startStorm) return parseConditions(op.value);
   return op.f === stopStorm ? undefined : before;
+}
+
+/** During a storm, nodes are asked for their state only this often, since polls would otherwise take a third of its CPU time. */
+export function stormPollMs(conditions: Conditions | undefined): number {
+  return 3 * (conditions?.electionMs ?? 0);
 }
 
 /** As shares of an election. Longer delays would stop all elections, and one step may need several syncs. */

@@ -6,6 +6,8 @@ import { type Next, type Planned, type Wrapper, wrapper } from './generator.ts';
 
 export interface MarkedCall extends Planned {
   readonly added?: AddedMark;
+  /** The call goes to the thread's own node, even if its client follows the leader. */
+  readonly isDirect?: boolean;
   /** Present if a script has asked for the call. */
   readonly step?: StepHooks;
 }
@@ -13,8 +15,6 @@ export interface MarkedCall extends Planned {
 export interface StepHooks {
   /** The script's line, for the history. */
   readonly place: string | undefined;
-  /** The call goes to the thread's own node, even if its client follows the leader. */
-  readonly isDirect: boolean;
   begin(): void;
   end(completion: Op): void;
 }

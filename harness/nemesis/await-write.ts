@@ -12,6 +12,7 @@ import {
   type SizeSearch,
   searchAfter,
 } from '../facts/large-values/size-search.ts';
+import { burstCall } from '../facts/storm-conditions.ts';
 import { pending, type Wrapper, wrapper } from '../generator/generator.ts';
 
 /** It never reaches the nemesis or the history. A number as its value is its own timeout, in milliseconds. */
@@ -95,7 +96,7 @@ export function awaitingWrites(options: WaitOptions): Wrapper {
 }
 
 function stateAfter(state: State, op: Op, { nodes, writes }: WaitOptions): State {
-  if (op.process === 'nemesis') return isClockJump(op) ? state : { ...state, cutOff: cutOffBy(op, nodes) };
+  if (op.process === 'nemesis') return isAside(op) ? state : { ...state, cutOff: cutOffBy(op, nodes) };
   const updated = { ...state, sizeSearch: state.sizeSearch && searchAfter(state.sizeSearch, op) };
   return { ...updated, wait: state.wait && waitAfter(state.wait, op, updated, writes) };
 }
@@ -114,9 +115,9 @@ function waitAfter(wait: Wait, op: Op, { cutOff, sizeSearch }: State, writes: re
   return { ...wait, deadline: isOver ? op.time : wait.deadline, writers: others };
 }
 
-/** A skew during a partition neither ends it, nor begins another wait. */
-export function isClockJump({ f }: Op): boolean {
-  return f === 'bump-clock' || f === 'reset-clock';
+/** A skew or a burst during a partition neither ends it, nor begins another wait. */
+export function isAside({ f }: Op): boolean {
+  return f === 'bump-clock' || f === 'reset-clock' || f === burstCall;
 }
 
 /** If no side has a majority, as with two nodes, a write on any of them counts. */

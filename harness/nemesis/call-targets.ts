@@ -1,11 +1,13 @@
 // Reads the name and the target of a call in `--fault-calls` or `--faults` before the test, so that a wrong one costs no run.
 
 import { callBegunBy } from '../../checkers/faults/fault-spans.ts';
+import type { Trigger } from '../../checkers/faults/trigger.ts';
 import { isJsonObject, type Json } from '../../checkers/json.ts';
 import { UsageError } from '../core/errors.ts';
 import { knownSpelling, withSpelledFields } from '../core/known-spelling.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
 import type { FaultTraits } from '../facts/fault-traits.ts';
+import { burstCall, stormFault } from '../facts/storm-conditions.ts';
 import { awaitWriteCall } from './await-write.ts';
 import { parseClockCall } from './clock/clock-amounts.ts';
 import { targetWordsOf } from './fault-targets.ts';
@@ -35,7 +37,8 @@ const valueFields = ['targets', 'target', 'role', 'program', 'force', 'byMs', 'r
 export function callName({ flag, faults }: Cluster, typed: string): string {
   const f = typed.toLowerCase();
   const known = faultBands(faults).flatMap(({ from, to }) => [...from, ...to]);
-  if (f === awaitWriteCall || known.includes(callBegunBy(f) ?? f)) return f;
+  const isOfStorm = f === burstCall && faults.includes(stormFault);
+  if (f === awaitWriteCall || isOfStorm || known.includes(callBegunBy(f) ?? f)) return f;
   const allowed = allowedInstead(f, known, known.join(', ') || 'none');
   throw new UsageError(`${flag}: no fault of this test has the call "${typed}"; ${allowed}`);
 }
@@ -60,6 +63,15 @@ export function callValue(
   throw new UsageError(
     `${flag}: "${f}" cannot take ${JSON.stringify(value)}; expected an object such as {"targets":"leader","force":true}`,
   );
+}
+
+/** Throws UsageError if the trigger names a node that the test lacks. */
+export function checkTriggerNodes({ flag, nodes }: Cluster, f: string, trigger: Trigger | undefined): void {
+  const unknown = [trigger?.node, trigger?.to].find((name) => name !== undefined && !nodes.includes(name));
+  if (unknown !== undefined)
+    throw new UsageError(
+      `${flag}: the trigger of "${f}" has the unknown node '${unknown}'; ${allowedInstead(unknown, nodes)}`,
+    );
 }
 
 function targetsValue(value: Json, place: Place): Json {

@@ -48,7 +48,9 @@ export function composeNemesis(named: readonly NamedNemesis[], options: ComposeO
       if (call.f === 'phase') return { status: 'applied', evidence: {} };
       const part = parts.find(({ nemesis }) => nemesis.fs.includes(call.f));
       if (part === undefined) return failed(`no fault handles "${call.f}"`);
-      return part.run(call.f, (late) => part.nemesis.invoke(call, late), signal);
+      const { trigger } = call;
+      const outcome = await part.run(call.f, (late) => part.nemesis.invoke(call, late), signal);
+      return trigger === undefined ? outcome : { ...outcome, evidence: { ...outcome.evidence, trigger } };
     },
     restore() {
       restoring ??= restoreAll().finally(() => {

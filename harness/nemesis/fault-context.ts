@@ -13,7 +13,7 @@ import type { FailoverTimes } from './network/failover.ts';
 import { type LinkRules, linkRules } from './network/link-rules.ts';
 import { failed } from './outcomes.ts';
 import { type NodeStates, nodeStates } from './process/node-states.ts';
-import { noRaftMessages, type RaftMessages } from './raft-messages.ts';
+import { Triggers } from './triggers/triggers.ts';
 
 export interface FaultType {
   readonly description: FaultDescription;
@@ -37,15 +37,18 @@ export interface FaultContext {
 
   readonly run: RunView;
   readonly leaderEvidence: LeaderEvidence;
-  readonly raft: Pick<RaftMessages, 'isLive' | 'follow'>;
+  readonly triggers: Triggers;
+  readonly canAimBetweenMessages: () => boolean;
   /** Only a simulator can see what a node is about to do. */
-  readonly simulator: Pick<Environment, 'rareCode' | 'steps' | 'strikeNow'>;
+  readonly simulator: Pick<Environment, 'rareCode' | 'strikeNow'>;
 
   // The faults of a run share and change the remaining members.
   readonly nodeStates: NodeStates;
   readonly linkRules: LinkRules;
   /** During a storm, faults act at once, and only its end waits for the restarted nodes. */
   readonly storm: { conditions: Conditions | undefined; readonly restarted: Set<NodeName> };
+  /** The calls that are running in the background. */
+  readonly underway: Set<string>;
   /** The default interval depends on these times. */
   readonly firstFailover: FailoverTimes;
 }
@@ -90,6 +93,8 @@ export interface RunView {
   readonly reachedNodes: () => readonly NodeName[] | undefined;
   /** The millisecond in which the current call was invoked. Undefined unless that repeats exactly. */
   readonly callTimeMs: () => number | undefined;
+  /** Whether the moment of the current call has been chosen. */
+  readonly isTimed: () => boolean;
   /** Whether a violation has ended the run, so that its cluster will not be used again. */
   readonly isDiscarded: () => boolean;
 }
@@ -133,20 +138,32 @@ export function basicContext(
       activeFaults: () => [],
       reachedNodes: () => undefined,
       callTimeMs: () => undefined,
+      isTimed: () => false,
       isDiscarded: () => false,
     },
     leaderEvidence: {},
-    raft: noRaftMessages,
+    triggers: new Triggers({
+      moments: undefined,
+      raft: { findSource: () => undefined, takeSent: () => [] },
+      timer,
+    }),
+    canAimBetweenMessages: () => false,
     simulator: {},
     nodeStates: nodeStates(allNodes, () => timer.now()),
     linkRules: linkRules(),
     storm: { conditions: undefined, restarted: new Set() },
+    underway: new Set(),
     firstFailover: { tookMs: 0 },
   };
 }
 
 export function nodeNames(environment: Pick<Environment, 'nodes'>): string[] {
   return environment.nodes.map((node) => node.name);
+}
+
+/** Otherwise a fault may first wait for a moment at which it does more harm. */
+export function strikesAtOnce({ storm, run }: FaultContext): boolean {
+  return storm.conditions !== undefined || run.isTimed();
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   usualFaults,
 } from './registry.ts';
 import { FakeCluster, never } from './testdata/fake-cluster.ts';
+import type { Triggers } from './triggers/triggers.ts';
 
 function complaint(text: string): string {
   try {
@@ -27,7 +28,7 @@ function complaint(text: string): string {
 describe('the fault registry', () => {
   it('describes each fault in one line', () => {
     expect(faultNames.join(' ')).toBe(
-      'storm partition loss slow delay long-delay reset duplicate reorder crash-voter catch-up pause freeze ' +
+      'storm partition loss slow delay long-delay reset duplicate reorder hold crash-voter catch-up pause freeze ' +
         'slow-cpu slow-thread slow-disk disk-full disk-error disk-read-only ' +
         'kill power terminate crash-loop corrupt upgrade snapshot transfer membership ' +
         'stop-group move-shard leave-group clock monotonic',
@@ -63,7 +64,7 @@ describe('the fault registry', () => {
     for (const description of faultDescriptions) {
       const fault = makeFault(description.name, context);
       expect(fault).toMatchObject({ ...description });
-      expect(fault.nemesis.fs.filter((f) => !f.startsWith('begin-'))).toEqual([
+      expect(fault.nemesis.fs.filter((f) => !f.startsWith('begin-') && f !== 'burst')).toEqual([
         ...fault.band.from,
         ...fault.band.to,
       ]);
@@ -115,7 +116,14 @@ describe('fault traits', () => {
     '%s kills or pauses a node exactly if it says so',
     async (name) => {
       const cluster = new FakeCluster(3);
-      const { nemesis, band } = makeFault(name, cluster.context());
+      const triggers = {
+        wait: async () => ({ node: 'n2' }),
+        holdCaught: () => () => {},
+      } as unknown as Triggers;
+      const { nemesis, band } = makeFault(name, {
+        ...cluster.context(),
+        ...(name === 'hold' && { triggers }),
+      });
       const value = name === 'storm' ? { electionMs: 300, clients: 'steady' } : ['n2'];
       const outcome = await nemesis.invoke({ f: band.from[0] ?? '', value }, never);
       const { effect } = faultTraits(name);

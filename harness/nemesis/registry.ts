@@ -18,6 +18,7 @@ import { freeze, power, slowCpu } from './machine/machine-faults.ts';
 import { slowThread } from './machine/syscall-faults.ts';
 import { membership } from './membership/membership.ts';
 import type { Fault, FaultBand, FaultDescription } from './nemesis.ts';
+import { hold } from './network/hold.ts';
 import { linkFaults } from './network/link-faults.ts';
 import { partition } from './network/partition.ts';
 import { ownBand, ownFault, ownTraits } from './own-fault.ts';
@@ -36,6 +37,7 @@ const faults: readonly FaultType[] = [
   storm,
   partition,
   ...linkFaults,
+  hold,
   crashVoter,
   catchUp,
   pause,
@@ -137,6 +139,10 @@ export function needsOfRunning(name: string): readonly Capability[] {
 export function whyExcluded(name: string): string | undefined {
   const { onRunningCluster } = faultTraits(name);
   return 'refused' in onRunningCluster ? onRunningCluster.refused : undefined;
+}
+
+export function runsInBackground(fault: string, f: string): boolean {
+  return registered(fault)?.description.inBackground?.includes(f) === true;
 }
 
 export function killsProcess(name: string): boolean {

@@ -7,7 +7,7 @@ import { UsageError } from '../core/errors.ts';
 import { knownSpelling } from '../core/known-spelling.ts';
 import { addPublicNames } from '../core/secrets/known-secrets.ts';
 import type { PlanSummary } from '../facts/plan-summary.ts';
-import { callValue } from '../nemesis/call-targets.ts';
+import { callValue, checkTriggerNodes } from '../nemesis/call-targets.ts';
 import { withOwnCalls } from './checks/own-calls.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
@@ -88,6 +88,7 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const calls = recording.calls.map((call) => {
     // A recording may have calls that no fault's band lists, such as the marks of phases, so the nemesis checks the names.
     const f = call.f.toLowerCase();
+    checkTriggerNodes(cluster, f, call.trigger);
     return { ...call, f, ...defined({ value: callValue(cluster, f, call.value) }) };
   });
   const summary = {

@@ -5,6 +5,7 @@ import { affectedTargets } from '../../checkers/faults/fault-spans.ts';
 import { awaitLeaderCall, awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
+import { burstCall } from '../facts/storm-conditions.ts';
 import type { FaultBand } from '../nemesis/nemesis.ts';
 
 const shownSeconds = 120;
@@ -108,7 +109,7 @@ export class OperationCounts {
     return this.#logged(
       isInjection ? struckAt : time,
       text.filter((word) => word !== '').join(' '),
-      status === 'skipped' || (f === awaitLeaderCall && status === 'applied'),
+      status === 'skipped' || f === burstCall || (f === awaitLeaderCall && status === 'applied'),
     );
   }
 

@@ -40,6 +40,7 @@ export async function runScenario(stage: Stage, run: ScenarioRun): Promise<Scena
   const table = makeVerbs(stage, run);
   const stopped = Promise.withResolvers<Failure>();
   const open = new Set<OpenStep>();
+  const missed = new Set<string>();
   let steps = 0;
 
   /** An impossible step ends the scenario, and never settles, so no `catch` can hide it. */
@@ -50,7 +51,7 @@ export async function runScenario(stage: Stage, run: ScenarioRun): Promise<Scena
       open.add(current);
       steps++;
       try {
-        return await act(args, { place: current.place, onRetry });
+        return await act(args, { place: current.place, onRetry, onMissed: () => missed.add(current.place) });
       } catch (error) {
         // The condition of `until` is the user's own code.
         if (!(error instanceof ImpossibleStep || error instanceof UsageError)) throw error;
@@ -102,7 +103,8 @@ export async function runScenario(stage: Stage, run: ScenarioRun): Promise<Scena
   const failure = await Promise.race([stopped.promise, play(), late]);
   if (failure === undefined && steps === 0)
     return { kind: 'impossible', place: run.name, reason: 'it made no step', steps };
-  if (failure === undefined) return { kind: 'finished', steps };
+  if (failure === undefined)
+    return { kind: 'finished', steps, ...(missed.size > 0 && { missedTriggers: [...missed] }) };
   stage.cancelSteps();
   return { ...failure, steps };
 }

@@ -9,6 +9,8 @@ export const basicVerbs = [
   'leader',
   'status',
   'until',
+  'before',
+  'after',
   'sleep',
   'startWorkload',
   'stopWorkload',

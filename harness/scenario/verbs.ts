@@ -2,10 +2,12 @@
 
 import type { CallOutcome } from '../api/scenario.ts';
 import { nodeNames } from '../nemesis/fault-context.ts';
+import { holdCall } from '../nemesis/network/hold.ts';
 import { makeCall } from './call-verbs.ts';
 import { FaultVerbs } from './fault-verbs.ts';
 import { ImpossibleStep, parseNodes } from './impossible-step.ts';
 import type { Stage } from './script.ts';
+import { TriggerVerbs } from './trigger-verbs.ts';
 import { faultVerbsOf, verbOf } from './verb-names.ts';
 import { awaitLeader, sleep, statusOf, until } from './waits.ts';
 
@@ -26,6 +28,8 @@ export interface Caller {
   readonly place?: string | undefined;
   /** Gets each attempt of a call that will be repeated. */
   readonly onRetry?: (outcome: CallOutcome) => void;
+  /** Called if the event of a trigger has not come within its timeout. */
+  readonly onMissed?: () => void;
 }
 
 /** Rejects with ImpossibleStep or UsageError if it cannot happen. */
@@ -57,13 +61,18 @@ export function makeVerbs(
     verbOf(f),
     (args, caller) => makeCall(stage, { f, args, ...workload, ...caller }),
   ]);
-  return new Map([
+  const table = new Map([
     ...storeCalls,
     ...verbs.entries().map(([name, verb]) => [name, withTwoArguments(verb)] as const),
   ]);
+  const triggerVerbs = new TriggerVerbs(stage, faultVerbs);
+  for (const when of ['before', 'after'] as const)
+    table.set(when, (args, caller) => triggerVerbs.act(when, args, caller));
+  if (faults.includes(holdCall)) table.set(holdCall, (args, caller) => triggerVerbs.hold(args, caller));
+  return table;
 }
 
-/** Only a call to the store takes more. */
+/** Only a trigger and a call to the store take more. */
 function withTwoArguments(verb: Verb): Verb {
   return async (args, caller) => {
     if (args.length > 2) throw new ImpossibleStep(`it takes at most 2 arguments, but got ${args.length}`);

@@ -32,7 +32,7 @@ export async function until<Result>(
   }
 }
 
-function parseMs(ms: unknown): number {
+export function parseMs(ms: unknown): number {
   if (typeof ms === 'number' && ms >= 0) return ms;
   throw new ImpossibleStep(`expected a number of milliseconds, but got ${shown(ms)}`);
 }

@@ -16,8 +16,8 @@ import { showProjectAbove } from './project-above-nodes.ts';
 import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
+import { SimulatedMoments } from './simulated-moments.ts';
 import { simulatedRareCode } from './simulated-rare-code.ts';
-import { SimulatedSteps } from './simulated-steps.ts';
 import { SimulatedTap } from './simulated-tap.ts';
 
 const diskCapabilities: readonly Capability[] = ['power', 'slow-disk', 'disk-full', 'disk-error'];
@@ -75,7 +75,7 @@ async function up({
   });
   const moment = new SharedMoment();
   const tap = new SimulatedTap(names);
-  const steps = new SimulatedSteps();
+  const moments = new SimulatedMoments();
   const mappings = JSON.parse(process.env[mappingsVariable] ?? '[]') as readonly PathMapping[];
   showProjectAbove([dirname(resolve(directory)), controller], mappings);
   const shown = readShownImages();
@@ -101,7 +101,7 @@ async function up({
   const nodes = names.map(machine);
   for (const { dataDirectory } of nodes) await mkdir(dataDirectory, { recursive: true });
   const abandon = (): void => {
-    steps.stop();
+    moments.stop();
     tap.stop();
     for (const node of nodes) node.end();
   };
@@ -115,7 +115,7 @@ async function up({
     pendingTimeoutsMs: () => sendCommand('timeouts').split('\n').slice(0, -1).map(Number),
     rareCode: simulatedRareCode(moment),
     trafficTap: tap,
-    steps,
+    moments,
     strikeNow: () => moment.setToNow(),
     abandon,
     [Symbol.asyncDispose]: () => Promise.resolve(abandon()),

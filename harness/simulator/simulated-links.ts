@@ -3,7 +3,6 @@
 import type { Evidence, Link, LinkRule, Net, NodeName } from '../core/environment.ts';
 import { likelyLeaders, whyUnused } from '../core/link-use.ts';
 import { linkName, linksOf, refusedLinks } from '../core/links.ts';
-import { eventually } from '../core/process/os-process.ts';
 import { sendCommand } from './commands.ts';
 
 export function simulatedLinks(nodes: readonly NodeName[]): Net {
@@ -36,7 +35,6 @@ export function simulatedLinks(nodes: readonly NodeName[]): Net {
       return passing(links);
     },
     linksInUse: () => linksInUse(nodes),
-    awaitReply,
     heal() {
       sendCommand('heal');
       return passing(linksOf(nodes));
@@ -45,17 +43,6 @@ export function simulatedLinks(nodes: readonly NodeName[]): Net {
 }
 
 const pair = ({ from, to }: Link): string => `${from}>${to}`;
-
-/** Shorter than the time for which the simulator delays a reply that it has caught. */
-const pollIntervalMs = 8;
-
-async function awaitReply(links: readonly Link[], timeoutMs: number): Promise<Link | undefined> {
-  sendCommand('catch-replies', ...links.map(pair));
-  await eventually(() => sendCommand('caught-reply') !== '', timeoutMs, pollIntervalMs);
-  const [from = '', to] = sendCommand('caught-reply').split(' ');
-  sendCommand('catch-replies');
-  return to === undefined ? undefined : { from, to };
-}
 
 function amounts(rule: LinkRule): readonly number[] {
   if (rule.kind === 'limit') return [rule.bytesPerSecond];

@@ -73,9 +73,7 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     const saved = (out: string, file: string) => readFile(join(place.path, out, 'latest', file), 'utf8');
     const first = await simulate('', `${test} ${storms} --without failover --out first`);
     expect(first.exitCode).toBe(exitCodes.valid);
-    // Without the simulator's alarms, each strike would wait for two elections.
-    const [, partitions, pauses] = /under (\d+) partitions, (\d+) pause/.exec(first.stdout) ?? [];
-    expect(Number(partitions) + Number(pauses)).toBeGreaterThan(16);
+    expect((await saved('first', 'history.jsonl')).match(/"trigger":/g)?.length).toBeGreaterThan(8);
     await simulate('', `${test} --faults first/latest --out again`);
     const mainPhase = async (out: string) => (await saved(out, 'history.jsonl')).split('"recovery"')[0];
     expect(await mainPhase('again')).toBe(await mainPhase('first'));

@@ -1,12 +1,13 @@
 // Counts the faults of a rerun as its report will: a storm's strikes count, and the storm does not.
 
 import { plural } from '../../../checkers/plural.ts';
-import { parseConditions, startStorm } from '../../facts/storm-conditions.ts';
+import { parseBurst, parseConditions } from '../../facts/storm-conditions.ts';
 import type { Injection } from './schedule.ts';
 
 export function countFaults(injections: readonly Injection[]): number {
-  return injections.filter(([first]) => first?.f !== startStorm || parseConditions(first.value) === undefined)
-    .length;
+  const isOfStorm = ([first]: Injection): boolean =>
+    (parseConditions(first?.value) ?? parseBurst(first?.value)) !== undefined;
+  return injections.filter((injection) => !isOfStorm(injection)).length;
 }
 
 export function faultCountText(injections: readonly Injection[]): string {

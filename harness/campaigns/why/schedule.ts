@@ -3,6 +3,7 @@
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
+import { withStrikes } from '../../nemesis/registry.ts';
 import { type SavedConfig, without, withoutFailFast } from '../../plan/config/saved-config.ts';
 import {
   type FaultRecording,
@@ -108,6 +109,8 @@ export function pinnedConfig(config: SavedConfig, plan: TestPlan): SavedConfig {
       nemesis: faults.length === 0 ? ['none'] : faults,
       nodes: plan.summary.nodes,
     }),
+    // A storm that is named alone brings its own faults, but a list of calls does not.
+    ...(config.faults === undefined && config.nemesis && { nemesis: withStrikes(config.nemesis) }),
     ...(plan.faults.length > 0 && !plan.intervalGrows && { nemesisIntervalMs: plan.nemesisIntervalMs }),
     warmUpMs: plan.warmUpMs,
   };

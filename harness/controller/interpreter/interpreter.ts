@@ -59,8 +59,8 @@ export interface InterpreterOptions extends ReplyRules {
   readonly watchCall?: (call: OpenCall) => void;
   /** Each thread draws from its own fork of `stream`. */
   readonly hasThreadStreams?: boolean;
-  /** Gets a function that passes news to the generator, as an event of the nemesis that is not recorded, and asks it again. */
-  readonly subscribe?: (notify: (news?: Call) => void) => void;
+  /** Gets a function that makes the interpreter ask its generator again. */
+  readonly subscribe?: (wake: () => void) => void;
   readonly timers?: Timers;
   /** Measures how late the controller runs; default: the lag of its event loop. */
   readonly measureLag?: () => { stop(): EventLoopLag };
@@ -162,7 +162,7 @@ class Interpretation {
     const lag = (this.#options.measureLag ?? measureEventLoopLag)();
     const abort = () => this.#close('soon');
     signal.addEventListener('abort', abort, { once: true });
-    this.#options.subscribe?.((news) => this.#notify(news));
+    this.#options.subscribe?.(() => this.#soon());
     if (signal.aborted) abort();
     else this.#soon();
     await this.#allEnded.promise;
@@ -245,7 +245,8 @@ class Interpretation {
     this.#invoke(planned);
   }
 
-  #invoke({ thread, call, added, step }: MarkedCall): void {
+  #invoke(planned: MarkedCall): void {
+    const { thread, call, added, step } = planned;
     const process = this.#roster.processOf(thread);
     const node = thread === 'nemesis' ? undefined : this.#options.nodeOf(thread);
     this.#roster.take(thread);
@@ -261,11 +262,11 @@ class Interpretation {
     const invocation = this.#record(invoked);
     this.#open.add(process);
     if (thread === 'nemesis') this.#injectFault(call, invocation, step);
-    else this.#send(thread, call, invocation, step);
+    else this.#send(thread, planned, invocation);
     this.#update(step === undefined ? invocation : withoutCall(invocation));
   }
 
-  #send(thread: number, call: Call, invocation: Op, step: StepHooks | undefined): void {
+  #send(thread: number, { call, step, isDirect }: MarkedCall, invocation: Op): void {
     const worker = this.#workers[thread] as ClientWorker;
     const ended = (end: CallEnd): void => {
       const { completion, clientIsSpent, problem } = completionOf(call, end, this.#options);
@@ -275,7 +276,7 @@ class Interpretation {
       this.#complete(invocation, completion, step);
       if (problem !== undefined) this.#fail(problem);
     };
-    worker.invoke(Number(invocation.process), call, ended, step?.isDirect);
+    worker.invoke(Number(invocation.process), call, ended, isDirect);
     const replaceClient = (): boolean => this.#replaceClient(thread, call, invocation);
     if (step === undefined) this.#options.watchCall?.({ thread, invocation, replaceClient });
   }
@@ -305,14 +306,6 @@ class Interpretation {
     this.#update({ ...op, type: 'invoke', ...(added && { ext: { [addedField]: added } }) });
     this.#roster.release(thread);
     this.#update({ ...op, ...leftOut });
-  }
-
-  #notify(news: Call | undefined): void {
-    if (this.#closing) return;
-    const time = this.#options.clock.now();
-    if (news !== undefined)
-      this.#update({ ...news, index: this.#index, time, type: 'info', process: 'nemesis' });
-    this.#soon();
   }
 
   #injectFault(call: Call, invocation: Op, step: StepHooks | undefined): void {

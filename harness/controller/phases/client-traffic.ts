@@ -57,7 +57,7 @@ function paceOf(test: ScheduleOptions): Wrapper {
   const { rate, nodes, faults, workload } = test;
   const stream = test.stream.fork('stagger');
   return faults.some(({ takeover }) => takeover !== undefined)
-    ? pacedByStorms({ rate, stream, nodes, nodeCount: clientNodes(test).length, readOf: workload.readOf })
+    ? pacedByStorms({ rate, stream, nodes, servers: clientNodes(test), readOf: workload.readOf })
     : stagger(1000 / rate, stream);
 }
 

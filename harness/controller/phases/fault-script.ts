@@ -36,22 +36,30 @@ export function firstFailover({ faults, failoverTimeoutMs = 0 }: ScheduleOptions
 
 /** The main phase. Only a script may use the clients' threads. */
 export function mainPhase(test: ScheduleOptions): OpGenerator {
-  const { executor, timeLimitMs, warmUpMs, addedWarmUpMs = 0 } = test;
-  const lengthMs = Math.max(0, timeLimitMs + addedWarmUpMs - warmUpMs);
-  if (executor === undefined) return onNemesis(injectFaults(test, lengthMs));
-  if (executor.replaces === 'timed faults') return during(sleep(lengthMs), executor.generator);
+  const { executor } = test;
+  if (executor === undefined) return onNemesis(injectFaults(test));
+  if (executor.replaces === 'some faults') return during(executor.generator, onNemesis(otherFaults(test)));
+  if (executor.replaces === 'timed faults') return during(sleep(mainLengthMs(test)), executor.generator);
   return executor.generator;
 }
 
-function injectFaults(test: ScheduleOptions, lengthMs: number): OpGenerator {
-  const takeover = findTakeover(test);
-  const faults = test.faults.filter(({ name }) => !takeover?.faults.includes(name));
-  const awaited = adds(test, 'late-faults') ? faults.map(({ band }) => band) : [];
-  const main = takeover?.schedule(lengthMs) ?? awaitingEachFault(awaited, lengthMs);
-  return during(main, randomFaults({ ...test, faults }));
+export function mainLengthMs(
+  test: Pick<ScheduleOptions, 'timeLimitMs' | 'warmUpMs' | 'addedWarmUpMs'>,
+): number {
+  return Math.max(0, test.timeLimitMs + (test.addedWarmUpMs ?? 0) - test.warmUpMs);
 }
 
-function findTakeover({ faults }: ScheduleOptions): Fault['takeover'] {
+function injectFaults(test: ScheduleOptions): OpGenerator {
+  const awaited = adds(test, 'late-faults') ? test.faults.map(({ band }) => band) : [];
+  return during(awaitingEachFault(awaited, mainLengthMs(test)), randomFaults(test));
+}
+
+function otherFaults(test: ScheduleOptions): OpGenerator {
+  const faults = test.faults.filter(({ name }) => !findTakeover(test)?.faults.includes(name));
+  return randomFaults({ ...test, faults });
+}
+
+export function findTakeover({ faults }: Pick<ScheduleOptions, 'faults'>): Fault['takeover'] {
   return faults.find((fault) => fault.takeover)?.takeover;
 }
 
@@ -86,8 +94,7 @@ export function waitingForStore(test: ScheduleOptions): readonly Wrapper[] {
   const { faults, failoverTimeoutMs = 0, overtimeMs: timeoutMs = 0, recoveryTimeoutMs = 0 } = test;
   const { required, progressCalls: writes = required, firstSuccessTimeoutMs = 0 } = test.workload;
   const waits: Wrapper[] = [];
-  if (findTakeover(test) !== undefined || failoverTimeoutMs > 0)
-    waits.push(awaitingWrites(writeWaitOf(test)));
+  if (failoverTimeoutMs > 0) waits.push(awaitingWrites(writeWaitOf(test)));
   if (timeoutMs > 0 || firstSuccessTimeoutMs > 0)
     waits.push(withOvertime({ maxMs: timeoutMs, firstSuccessTimeoutMs, required, writes }));
   if (test.endsOnStall) {

@@ -7,7 +7,7 @@ import { isRead } from '../../../checkers/history/reads.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { pending, type Wrapper, wrapper } from '../../generator/generator.ts';
-import { cutOffBy, isClockJump, type WaitOptions } from '../../nemesis/await-write.ts';
+import { cutOffBy, isAside, type WaitOptions } from '../../nemesis/await-write.ts';
 
 /** An ordinary election gets the full load. */
 const fullRateMs = 2_000;
@@ -41,7 +41,7 @@ function waitAfter(wait: Wait, op: Op, { nodes, writes }: Options): Wait {
   const over = { cutOff: [], due: 0, isInMain };
   if (op.process === 'nemesis') {
     if (op.f === 'phase') return op.type === 'invoke' ? { ...over, isInMain: op.value === 'main' } : wait;
-    const isFaultCall = isInMain && !isClockJump(op) && parseFaultRecord(op.value) !== undefined;
+    const isFaultCall = isInMain && !isAside(op) && parseFaultRecord(op.value) !== undefined;
     return isFaultCall ? { ...over, since: op.time, cutOff: cutOffBy(op, nodes) } : wait;
   }
   if (since === undefined) return wait;

@@ -17,7 +17,7 @@ async function play(run: Script['run']) {
     {
       context: {} as FaultContext,
       clients: nodes,
-      now: () => time.now(),
+      clock: time,
       timers: time,
       writeWait: new WriteWait({ nodes, writes: ['write'], timeoutMs: 500 }),
       onEnd: () => {},

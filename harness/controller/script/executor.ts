@@ -4,7 +4,7 @@
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
-import { nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
+import { type Clock, nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
 import type { Cancel, Timers } from '../../core/time/run-time.ts';
 import type { ScenarioEnd } from '../../facts/scenario-end.ts';
 import { type Context, exhausted, type Next, type OpGenerator, pending } from '../../generator/generator.ts';
@@ -12,6 +12,7 @@ import type { MarkedCall } from '../../generator/marks.ts';
 import type { WriteWait } from '../../nemesis/await-write.ts';
 import type { FaultContext } from '../../nemesis/fault-context.ts';
 import type { Script, Stage, Step } from '../../scenario/script.ts';
+import { tickOf } from '../interpreter/ticks.ts';
 import { ScriptKeys } from './script-keys.ts';
 import { StepQueue } from './step-queue.ts';
 
@@ -21,8 +22,8 @@ const idleNanos = 3_600 * nanosPerSecond;
 export interface ExecutorOptions {
   readonly context: FaultContext;
   readonly clients: readonly NodeName[];
-  /** The history's time, as generators see it. */
-  readonly now: () => number;
+  /** The history's. */
+  readonly clock: Clock;
   readonly timers: Timers;
   readonly writeWait: WriteWait;
   readonly onEnd: (end: ScenarioEnd) => void;
@@ -74,7 +75,11 @@ export class Executor implements Stage, Disposable {
   }
 
   nowMs(): number {
-    return this.#options.now() / nanosPerMs;
+    return this.#now() / nanosPerMs;
+  }
+
+  exactMs(): number {
+    return this.#options.clock.now() / nanosPerMs;
   }
 
   sleep(ms: number): Promise<void> {
@@ -82,9 +87,9 @@ export class Executor implements Stage, Disposable {
   }
 
   async awaitWrite(timeoutMs?: number): Promise<number> {
-    const { writeWait, now } = this.#options;
-    writeWait.begin(now(), timeoutMs);
-    await new Promise<void>((resolve) => this.#watchWriteWait(resolve, now()));
+    const { writeWait } = this.#options;
+    writeWait.begin(this.#now(), timeoutMs);
+    await new Promise<void>((resolve) => this.#watchWriteWait(resolve, this.#now()));
     return writeWait.deadline / nanosPerMs;
   }
 
@@ -126,6 +131,11 @@ export class Executor implements Stage, Disposable {
   [Symbol.dispose](): void {
     this.#end.abort();
     for (const cancel of this.#sleeps) cancel();
+  }
+
+  /** As generators see it. */
+  #now(): number {
+    return tickOf(this.#options.clock.now(), this.#options.timers);
   }
 
   #next(context: Context): Next {

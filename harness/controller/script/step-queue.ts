@@ -51,8 +51,8 @@ export class StepQueue {
     if (first === undefined) return undefined;
     const { thread, lane, head } = first;
     const { on, call, place } = head.step;
-    const step = { place, isDirect: typeof on === 'object', begin: () => lane.shift(), end: head.onEnd };
-    return { time: Math.max(head.time, time), thread, call, step };
+    const step = { place, begin: () => lane.shift(), end: head.onEnd };
+    return { time: Math.max(head.time, time), thread, call, isDirect: typeof on === 'object', step };
   }
 
   #lanesOf(thread: Thread): readonly Waiting[][] {

@@ -11,7 +11,7 @@ const machine =
 const disk = 'its nodes share the controller’s disk; use --env docker';
 
 const reasons: Readonly<
-  Record<Exclude<Capability, ProxyRule['kind'] | SyscallFault['kind'] | 'power' | 'clock'>, string>
+  Record<Exclude<Capability, 'hold' | ProxyRule['kind'] | SyscallFault['kind'] | 'power' | 'clock'>, string>
 > = {
   loss: packets,
   duplicate: packets,

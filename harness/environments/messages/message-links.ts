@@ -9,6 +9,7 @@ import type { MessageNetwork } from './message-network.ts';
 const missing: Readonly<Partial<Record<Capability, string>>> = {
   reset: 'messages are delivered without connections, so there are none to reset',
   limit: 'messages are delivered one at a time regardless of size; try delay',
+  hold: 'messages are routed by Faultline, and not intercepted; try delay',
   'cut-clients': 'clients are colocated with the nodes, as in Maelstrom',
 };
 

@@ -7,7 +7,17 @@ import { messageLinks, missingForMessages } from './message-links.ts';
 import type { MessageNetwork } from './message-network.ts';
 
 /** Link capabilities come from the network, and all others from `base`. */
-const linkCapabilities = ['drop', 'reset', 'delay', 'limit', 'loss', 'duplicate', 'reorder', 'cut-clients'];
+const linkCapabilities = [
+  'drop',
+  'reset',
+  'delay',
+  'limit',
+  'loss',
+  'duplicate',
+  'reorder',
+  'cut-clients',
+  'hold',
+];
 
 export function withMessages(base: EnvironmentProvider, network: MessageNetwork): EnvironmentProvider {
   return {

@@ -23,7 +23,7 @@ function slowCalls() {
       ends.push(() => resolve(applied));
       signal.addEventListener('abort', () => resolve({ status: 'skipped', evidence: {} }));
     });
-  });
+  }, new Set());
   return { calls, made, end: () => ends.shift()?.() };
 }
 

@@ -16,7 +16,6 @@ interface Work {
   readonly call: Call;
   readonly outcome: Promise<FaultOutcome>;
   readonly stop: AbortController;
-  isDone: boolean;
 }
 
 /** `release` is given to a call in the background, and lets other faults go on. A call that never uses it does all of its work in its beginning. */
@@ -24,10 +23,13 @@ type Invoke = (call: Call, signal: AbortSignal, release?: () => void) => Promise
 
 export class BackgroundCalls {
   readonly #invoke: Invoke;
+  readonly #underway: Set<string>;
   #work: Work | undefined;
 
-  constructor(invoke: Invoke) {
+  /** It keeps the name of its running call in `underway`. */
+  constructor(invoke: Invoke, underway: Set<string>) {
     this.#invoke = invoke;
+    this.#underway = underway;
   }
 
   /** A call that was never begun does its work now. */
@@ -49,19 +51,20 @@ export class BackgroundCalls {
     const stop = new AbortController();
     let release = (): void => {};
     const released = new Promise<void>((resolve) => (release = resolve));
+    this.#underway.add(call.f);
     const outcome = this.#invoke(call, stop.signal, release)
       .catch((error: unknown) => failed(errorMessage(error)))
-      .finally(() => (work.isDone = true));
-    const work: Work = { call, outcome, stop, isDone: false };
+      .finally(() => this.#underway.delete(call.f));
+    const work: Work = { call, outcome, stop };
     this.#work = work;
     await until(Promise.race([released, outcome]), work, signal);
-    if (work.isDone) return skipped('the call has already ended', { underway: false });
+    if (!this.#underway.has(call.f)) return skipped('the call has already ended', { underway: false });
     return { status: 'applied', evidence: { underway: true } };
   }
 
   /** Splits the schedule's calls of these functions. */
   split(schedule: OpGenerator, fs: readonly string[]): OpGenerator {
-    const isUnderway = (): boolean => this.#work?.isDone === false;
+    const isUnderway = (): boolean => this.#underway.has(this.#work?.call.f ?? '');
     return wrapper<{ readonly begun?: Call }>(
       {},
       {

@@ -46,7 +46,7 @@ export function commandFault(
   const [settle = ''] = to;
   const defaults = from.map((f) => ({ call: { f }, weight: 1 }));
   return {
-    description,
+    description: { ...description, inBackground },
     make(context) {
       const stream = context.stream.fork(`nemesis/${description.name}`);
       const commands = commandsOf(context);
@@ -58,7 +58,7 @@ export function commandFault(
         const random = stream.fork('targets').fork(callKey(context, injected++)).source();
         return commands.inject(call, random, signal, release);
       };
-      const background = new BackgroundCalls(invoke);
+      const background = new BackgroundCalls(invoke, context.underway);
       const choices = injections?.(context) ?? defaults;
       const schedule = scheduled(context, stream, choices, { f: settle }, { duringChanges: 'strikes' });
       return {

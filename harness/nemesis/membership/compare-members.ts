@@ -3,6 +3,7 @@
 
 import type { Node } from '../../core/environment.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
+import { stormFault } from '../../facts/storm-conditions.ts';
 import { runningNodes } from '../choose-nodes.ts';
 import { type FaultContext, nodeNames } from '../fault-context.ts';
 import type { Details } from '../outcomes.ts';
@@ -13,7 +14,7 @@ const defaultTimeoutMs = 60_000;
 const requestMs = 1_000;
 const pollMs = { min: 20, max: 1_000 };
 /** Nothing of these lasts until their heal. */
-const harmlessFaults = ['membership', 'snapshot', 'transfer'];
+const harmlessFaults = ['membership', 'snapshot', 'transfer', stormFault];
 
 /** Nodes have as long to agree as the cluster has to recover. */
 export function agreementTimeoutMs({ settings }: FaultContext): number {

@@ -78,7 +78,7 @@ export function linkFault(
     const intent = { f: start, targets: isFallback ? free.map(linkName) : targets.nodes };
     const refused = await recordIntent(context, intent);
     if (refused !== undefined) return refused;
-    const moment = rule.kind === 'reset' ? await sometimesAwaitReply(context, free, random) : {};
+    const moment = rule.kind === 'reset' ? await sometimesAwaitReply(context, free, random, signal) : {};
     if (signal.aborted) return skipped('interrupted', chosen);
     // Set before the change, so that a half-done one is removed as well.
     rules.set({ fault: name, rule, links: free });

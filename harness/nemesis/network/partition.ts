@@ -128,7 +128,7 @@ function make(context: FaultContext): Fault {
     if (refused !== undefined) return refused;
     // These partitions have already waited for their moment: rare code, or a new leader.
     const isTimed = shape === rareCodeTarget || isReplacing;
-    const moment = isTimed ? {} : await sometimesAwaitReply(context, refusedLinks(grudge), random);
+    const moment = isTimed ? {} : await sometimesAwaitReply(context, refusedLinks(grudge), random, signal);
     if (signal.aborted) return skipped('interrupted', chosen);
     minority = isolated;
     hasHitLeader = shape === 'leader' && focus.nodes.length > 0;

@@ -7,7 +7,7 @@ import type { Node } from '../../core/environment.ts';
 import { hasRestartPolicy } from '../../core/system-roles.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { failingDiskFaults } from '../../facts/disk-faults.ts';
-import type { FaultContext } from '../fault-context.ts';
+import { type FaultContext, strikesAtOnce } from '../fault-context.ts';
 import type { EvidenceByNode } from '../fault-evidence.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { type Details, joinOutcomes, type NodeOutcome } from '../outcomes.ts';
@@ -39,8 +39,7 @@ export async function actOnNodes(
   action: Action,
   signal: AbortSignal,
 ): Promise<NodesOutcome> {
-  // A storm has chosen this moment.
-  if (context.storm.conditions !== undefined) context.simulator.strikeNow?.();
+  if (strikesAtOnce(context)) context.simulator.strikeNow?.();
   const act = async (node: Node) => [node.name, await actOnNode(context, node, action, signal)] as const;
   const isBehind = ({ name }: Node) => context.nodeStates.has(name, 'behind');
   const [behind, others] = [nodes.filter(isBehind), nodes.filter((node) => !isBehind(node))];

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { RaftMessage, Transfer } from '../../../checkers/raft/events.ts';
+import type { RaftMessage } from '../../../checkers/raft/events.ts';
 import { cutLinks } from '../network/cut-links.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 import { crashBetweenVotes } from './crash-between-votes.ts';
 
-function sent(node: string, peer: string, message: RaftMessage): Transfer {
-  return { kind: 'send', time: 0, node, peer, message };
+function sent(node: string, to: string, message: RaftMessage) {
+  return { node, to, event: 'message', message } as const;
 }
 
 const crashed = { voters: ['n2'], term: 5, candidates: ['n3', 'n1'] };
@@ -32,7 +32,7 @@ it.each([
     expect(
       await crashBetweenVotes({
         context,
-        awaitMessage: async (isWanted) => messages.splice(0, 1).find(isWanted),
+        messages: { next: async (isWanted) => messages.splice(0, 1).find(isWanted) },
         links: cutLinks(context, 'crash-voter'),
         nodes: context.environment.nodes,
         wanted: [],

@@ -2,21 +2,19 @@
 // leader. The first node to campaign is the candidate. Another is paused as its rival, who campaigns in the same term once the
 // voters have restarted.
 
-import { isOlder, type RaftMessage, type Transfer } from '../../../checkers/raft/events.ts';
+import { isOlder, type RaftMessage } from '../../../checkers/raft/events.ts';
 import type { Node, NodeName } from '../../core/environment.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import type { FaultContext } from '../fault-context.ts';
 import type { cutLinks } from '../network/cut-links.ts';
 import { components, isolateOne } from '../network/grudges.ts';
+import type { MessageQueue } from '../triggers/message-queue.ts';
 import { type Action, actOnNodes } from './act-on-nodes.ts';
 import { killIfAlive } from './start-process.ts';
 
 export interface Election {
   readonly context: FaultContext;
-  readonly awaitMessage: (
-    isWanted: (sent: Transfer) => boolean,
-    timeoutMs: number,
-  ) => Promise<Transfer | undefined>;
+  readonly messages: Pick<MessageQueue, 'next'>;
   readonly links: ReturnType<typeof cutLinks>;
   /** The running nodes, the best rival first. */
   readonly nodes: readonly Node[];
@@ -39,9 +37,9 @@ const startupMs = 50;
 
 /** Resolves to why it did not work, if it did not. Leaves no node paused or dead. */
 export async function crashBetweenVotes(election: Election): Promise<CrashedVoters | string> {
-  const { context, awaitMessage, links, nodes, wanted } = election;
+  const { context, messages, links, nodes, wanted } = election;
   const startedAt = context.timer.now();
-  const request = await awaitMessage(({ message }) => message.type === 'vote', electionTimeoutMs);
+  const request = await messages.next(({ message }) => message.type === 'vote', electionTimeoutMs);
   if (request === undefined) return 'no node asked for votes';
   const electionMs = elapsedMs(context.timer, startedAt);
   const rival = nodes.find(({ name }) => name !== request.node && !wanted.includes(name));
@@ -52,12 +50,12 @@ export async function crashBetweenVotes(election: Election): Promise<CrashedVote
   const voters = nodes.filter((node) => node !== rival && node.name !== request.node);
   const isVoter = (name: NodeName): boolean => voters.some((node) => node.name === name);
   // A voter that campaigns itself has moved on to another term.
-  const reaction = await awaitMessage(
+  const reaction = await messages.next(
     ({ node, message }) =>
       isVoter(node) && ((message.type === 'vote' && !message.isPreVote) || isGrant(message)),
     replyTimeoutMs,
   );
-  const vote = reaction?.peer === request.node && isGrant(reaction.message) ? reaction : undefined;
+  const vote = reaction?.to === request.node && isGrant(reaction.message) ? reaction : undefined;
   if (vote !== undefined) {
     await links.cut(isolateOne(names, request.node), []);
     await restart(election, voters, electionMs);
@@ -67,15 +65,15 @@ export async function crashBetweenVotes(election: Election): Promise<CrashedVote
   // A reply may carry the term that the voter had before the request.
   const term =
     vote.message.term === undefined ? undefined : Math.max(vote.message.term, request.message.term ?? 0);
-  const second = await awaitMessage(
-    ({ node, peer, message }) => message.type === 'vote' && node === rival.name && peer === vote.node,
+  const second = await messages.next(
+    ({ node, to, message }) => message.type === 'vote' && node === rival.name && to === vote.node,
     replyTimeoutMs + electionMs,
   );
   const isSameTerm = second?.message.type === 'vote' && second.message.term === (term ?? second.message.term);
   const answer =
     isSameTerm &&
-    (await awaitMessage(
-      ({ node, peer, message }) => message.type === 'vote-reply' && node === vote.node && peer === rival.name,
+    (await messages.next(
+      ({ node, to, message }) => message.type === 'vote-reply' && node === vote.node && to === rival.name,
       replyTimeoutMs,
     ));
   // A request on a connection from before the crash is lost, and the answer is then to a later one.

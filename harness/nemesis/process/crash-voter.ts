@@ -14,8 +14,9 @@ import { changeNet } from '../network/change-net.ts';
 import { cutLinks } from '../network/cut-links.ts';
 import { halves } from '../network/grudges.ts';
 import { type Details, failed, joinOutcomes, skipped } from '../outcomes.ts';
-import { awaitIntervalMs } from '../raft-messages.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
+import { MessageQueue } from '../triggers/message-queue.ts';
+import { pollIntervalMs } from '../triggers/triggers.ts';
 import { type Action, actOnNodes } from './act-on-nodes.ts';
 import { crashBetweenVotes } from './crash-between-votes.ts';
 import { crashDuringStartup } from './process-faults.ts';
@@ -69,7 +70,7 @@ function make(context: FaultContext): Fault {
     const refused = await recordIntent(context, { f: injectCall, targets });
     if (refused !== undefined) return refused;
     if (signal.aborted) return skipped('interrupted', chosen);
-    const outcome = context.raft.isLive
+    const outcome = context.canAimBetweenMessages()
       ? await crashOnMessages(context, links, Array.isArray(spec) ? targets : [], signal)
       : await crashOnTimer(context, links, targets, draws, signal);
     // Otherwise the next call would find the partition still active.
@@ -181,10 +182,10 @@ async function crashOnMessages(
     );
     await links.release();
     const free = linksOf(nodeNames(environment)).filter((link) => linkRules.holder(link) === undefined);
-    await environment.net.shape(free, { kind: 'delay', delayMs: 1.5 * awaitIntervalMs });
+    await environment.net.shape(free, { kind: 'delay', delayMs: 1.5 * pollIntervalMs });
     const killed = await killAll(context, signal);
     // Only now, because the last round's rival may campaign until it is killed.
-    const awaitMessage = context.raft.follow(signal);
+    using messages = new MessageQueue(context, signal);
     const outcome = await restartAll(
       context,
       killed,
@@ -192,7 +193,7 @@ async function crashOnMessages(
       signal,
     );
     if (outcome.status !== 'applied') return outcome;
-    const crashed = await crashBetweenVotes({ context, awaitMessage, links, nodes, wanted, signal });
+    const crashed = await crashBetweenVotes({ context, messages, links, nodes, wanted, signal });
     if (typeof crashed === 'object') {
       const { voters: targets, ...election } = crashed;
       return { ...outcome, evidence: { targets, ...election, ...outcome.evidence } };

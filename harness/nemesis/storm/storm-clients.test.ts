@@ -10,11 +10,11 @@ import { fromFunction } from '../../generator/sources.ts';
 import { onClients } from '../../generator/threads.ts';
 import { pacedByStorms } from './storm-clients.ts';
 
-/** A workload that writes 50 new keys a second. A storm lasts from 1 s to 9 s, and strikes at 5 s. */
+/** A workload that writes 50 new keys a second. A storm lasts from 1 s to 9 s, and has a burst at 5 s. */
 function callsWith(clients: string): (fromMs: number, toMs: number) => readonly Op[] {
   const faults = [
     { f: 'start-storm', value: { electionMs: 1_000, clients } },
-    { f: 'pause' },
+    { f: 'burst', value: { node: 'n2', writes: 2, probes: true } },
     { f: 'stop-storm' },
   ];
   const nemesis = script(
@@ -23,7 +23,7 @@ function callsWith(clients: string): (fromMs: number, toMs: number) => readonly 
   const paced = pacedByStorms({
     rate: 50,
     nodes: ['n1', 'n2', 'n3'],
-    nodeCount: 3,
+    servers: ['n1', 'n2', 'n3'],
     readOf: (key) => ({ f: 'read', key }),
     stream: Stream.of(1),
   });
@@ -34,14 +34,18 @@ function callsWith(clients: string): (fromMs: number, toMs: number) => readonly 
     calls.filter(({ time }) => time >= fromMs * nanosPerMs && time < toMs * nanosPerMs);
 }
 
-it('reads the key last written on every node at a strike, and again after the next write', () => {
-  const between = callsWith('steady');
-  const before = between(0, 5_000);
-  const reads = between(0, 11_000).filter(({ f }) => f === 'read');
-  expect(reads.map(({ process, key }) => `${key} on ${Number(process) % 3}`).toSorted()).toEqual(
-    [before.length - 1, before.length].flatMap((n) => [0, 1, 2].map((node) => `k${n} on ${node}`)),
+it("reads the last key on a burst's node, writes there, and then reads the new key on all nodes", () => {
+  const between = callsWith('idle');
+  const last = between(0, 5_000).at(-1);
+  const burst = between(5_000, 5_100).map(({ process, f, key }) => [f, key, `n${(Number(process) % 3) + 1}`]);
+  expect(burst.slice(0, 3)).toEqual([
+    ['read', last?.key, 'n2'],
+    ['write', expect.anything(), 'n2'],
+    ['write', expect.anything(), 'n2'],
+  ]);
+  expect(new Set(burst.slice(3).map(([f, , node]) => `${f} ${node}`))).toEqual(
+    new Set(['read n1', 'read n2', 'read n3']),
   );
-  expect(reads[0]?.time).toBe(5_000 * nanosPerMs);
 });
 
 it('is almost idle in such a storm, and returns to its rate afterwards', () => {
@@ -51,12 +55,12 @@ it('is almost idle in such a storm, and returns to its rate afterwards', () => {
 });
 
 it('only reads in such a storm', () => {
-  expect(new Set(callsWith('reads')(1_001, 9_000).map(({ f }) => f))).toEqual(new Set(['read']));
+  expect(new Set(callsWith('reads')(1_001, 5_000).map(({ f }) => f))).toEqual(new Set(['read']));
 });
 
-it('keeps its mean rate in bursts', () => {
+it('makes about eight calls for each election, in bursts', () => {
   const calls = callsWith('bursts')(1_000, 9_000);
-  expect(calls.length).toBeGreaterThan(300);
-  expect(calls.length).toBeLessThan(520);
-  expect(new Set(calls.map(({ time }) => Math.floor(time / nanosPerMs))).size).toBeLessThan(calls.length / 8);
+  expect(calls.length).toBeGreaterThan(36);
+  expect(calls.length).toBeLessThan(110);
+  expect(new Set(calls.map(({ time }) => Math.floor(time / nanosPerMs))).size).toBeLessThan(calls.length / 3);
 });

@@ -1,26 +1,30 @@
-// Strikes nodes right after the steps that they seldom take, with the run's other faults. Each strike is an ordinary call of such a
-// fault. The storm's own two calls only set the conditions: the clients' pace, and that faults act at once.
+// Strikes nodes at the moments that seldom come, with the run's other faults. Each strike is an ordinary call of such a fault, with its
+// trigger. The storm's own calls only set the conditions: the clients' pace, and that faults act at once.
 
+import type { Json } from '../../../checkers/json.ts';
 import { roleTraitsOf } from '../../core/system-roles.ts';
-import { nanosPerMs } from '../../core/time/clock.ts';
 import { anySystem, startsTooSlowly } from '../../facts/fault-traits.ts';
-import { parseConditions, startStorm, stopStorm, stormFault } from '../../facts/storm-conditions.ts';
-import type { OpGenerator } from '../../generator/generator.ts';
-import { phases } from '../../generator/order.ts';
-import { deferred, none, sequence } from '../../generator/sources.ts';
+import {
+  burstCall,
+  parseBurst,
+  parseConditions,
+  startStorm,
+  stopStorm,
+  stormFault,
+} from '../../facts/storm-conditions.ts';
+import { none, sequence } from '../../generator/sources.ts';
 import { majorityWaitMs } from '../await-write.ts';
 import { runningNodes } from '../choose-nodes.ts';
-import { type FaultContext, type FaultType, nodeNames, type Pace } from '../fault-context.ts';
+import { type FaultContext, type FaultType, nodeNames } from '../fault-context.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { failed, skipped } from '../outcomes.ts';
 import { awaitReady } from '../process/start-process.ts';
 import { faultsOfStorm, maySyncLater } from './storm-faults.ts';
-import { type StormOptions, stormSchedule } from './storm-schedule.ts';
-import { afterWrite } from './waits.ts';
+import { runStorms, type Waits } from './storm-script.ts';
 
 const description: FaultDescription = {
   name: stormFault,
-  about: 'strikes with the other faults in quick succession, in the simulator right after rare steps',
+  about: 'strikes with the other faults in quick succession, right before or after rare events',
   needs: [],
   whyUnsupported: anySystem,
   minNodes: 3,
@@ -34,11 +38,10 @@ const description: FaultDescription = {
 
 export const storm: FaultType = { description, make };
 
-const electionsMs = { min: 200, assumed: 1_000, max: 3_000 };
 /** For a store that may need one particular node, and so owes no write, and for one whose stall is known. */
 const maxWaitInElections = 5;
 
-/** Calls: `{f: 'start-storm', value: {electionMs, clients}}` and `{f: 'stop-storm'}`. */
+/** Calls: `{f: 'start-storm', value: {electionMs, clients}}`, `{f: 'burst', value: {node, writes}}` and `{f: 'stop-storm'}`. */
 function make(context: FaultContext): Fault {
   const { storm: shared, settings, system } = context;
   const faults = faultsOfStorm(settings.untargetedFaults, maySyncLater(system));
@@ -49,26 +52,13 @@ function make(context: FaultContext): Fault {
     return { status: 'applied', evidence: {} };
   }
 
-  const schedule = (lengthMs: number): OpGenerator =>
-    withElectionTime(context.pace, faults, (electionMs, time) =>
-      stormSchedule({
-        nodes: nodeNames(context.environment),
-        allNodes: settings.allNodes,
-        faults,
-        electionMs,
-        ...planWaits(context, electionMs),
-        steps: context.simulator.steps,
-        stream: context.stream.fork('nemesis/storm'),
-        endsAt: time + lengthMs * nanosPerMs,
-      }),
-    );
-
   return {
     ...description,
     nemesis: {
-      fs: [startStorm, stopStorm],
+      fs: [startStorm, burstCall, stopStorm],
       restoreOrder: restoreOrder.net,
       async invoke({ f, value }, signal) {
+        if (f === burstCall) return announceBurst(value);
         if (f === stopStorm) {
           await awaitRestarted(context, signal);
           return stop();
@@ -84,9 +74,21 @@ function make(context: FaultContext): Fault {
       restore: stop,
     },
     generator: none,
-    takeover: { faults, schedule },
+    takeover: {
+      faults,
+      run: (stage, lengthMs) =>
+        runStorms(context, stage, { faults, lengthMs, planWaits: (ms) => planWaits(context, ms) }),
+    },
     recovery: sequence([{ f: stopStorm }]),
   };
+}
+
+/** The clients act on its invocation. */
+function announceBurst(value: Json | undefined): FaultOutcome {
+  const burst = parseBurst(value);
+  return burst === undefined
+    ? failed(`unknown burst ${JSON.stringify(value)}; expected {"node":"n1","writes":2}`)
+    : { status: 'applied', evidence: { burst } };
 }
 
 /** The majority owes no write while one of its nodes is still starting. A node that is cut off may never be ready. */
@@ -102,10 +104,7 @@ async function awaitRestarted(context: FaultContext, signal: AbortSignal): Promi
 }
 
 /** If a majority that owes a write has not served, the trial already has its verdict. */
-function planWaits(
-  { system, settings }: FaultContext,
-  electionMs: number,
-): Pick<StormOptions, 'majorityTimeoutMs' | 'maxStallMs'> {
+function planWaits({ system, settings }: FaultContext, electionMs: number): Waits {
   const { recoveryTimeoutMs, isMajorityStallKnown, trialStallMs } = settings;
   const isOwed = roleTraitsOf(system).availableWithMajority === true && recoveryTimeoutMs !== undefined;
   if (!isOwed || isMajorityStallKnown)
@@ -114,21 +113,4 @@ function planWaits(
     majorityTimeoutMs: majorityWaitMs(recoveryTimeoutMs),
     maxStallMs: trialStallMs === undefined ? undefined : 0,
   };
-}
-
-/** It is the user's interval, or else the time that the others take for a write while the leader is cut off. */
-function withElectionTime(
-  { isIntervalDefault, intervalMs }: Pace,
-  faults: readonly string[],
-  then: (electionMs: number, time: number) => OpGenerator,
-): OpGenerator {
-  const goOn = (ms: number): OpGenerator => deferred((time) => then(Math.ceil(ms), time));
-  if (!isIntervalDefault) return goOn(intervalMs);
-  if (!faults.includes('partition')) return goOn(electionsMs.assumed);
-  const healAfter = (ms: number): OpGenerator =>
-    phases(sequence([{ f: 'stop-partition' }]), goOn(Math.max(electionsMs.min, ms)));
-  return phases(
-    sequence([{ f: 'start-partition', value: 'leader' }]),
-    afterWrite(electionsMs.max, healAfter),
-  );
 }

@@ -1,31 +1,45 @@
 import { expect, it } from 'vitest';
 import { Stream } from '../../core/random.ts';
-import { type Arsenal, type Damage, drawStrike, nodesAway } from './strikes.ts';
+import { type Occasion, StrikeChooser } from './strikes.ts';
 
-const nodes = ['n1', 'n2', 'n3'];
-const arsenal = { nodes, faults: ['partition', 'power'], unused: [], rebootShare: 0, hasLostUnsynced: false };
+const occasion: Occasion = {
+  situation: 'vote',
+  sides: ['before', 'after'],
+  faults: ['partition', 'power', 'hold'],
+  preferred: [],
+  hasMessage: true,
+  purpose: 'request',
+};
 
-/** A hundred strikes at a message from n1 to n2. */
-function strikes(changes: Partial<Arsenal>, before: Damage, isUnsynced: boolean) {
-  const random = Stream.of(1).source();
-  const step = { from: 'n1', to: 'n2', isUnsynced };
-  return Array.from({ length: 100 }, () => drawStrike({ ...arsenal, ...changes }, before, step, random));
+function choose(count: number, changes: Partial<Occasion> = {}) {
+  const [chooser, random] = [new StrikeChooser(), Stream.of(1).source()];
+  return Array.from({ length: count }, () => chooser.choose({ ...occasion, ...changes }, random));
 }
 
-it.each<[string, Partial<Arsenal>, boolean, number]>([
-  ['data is unsynced', {}, true, 100],
-  ['all data is synced', {}, false, 0],
-  ['the storm has done so before', { hasLostUnsynced: true }, true, 0],
-  ['the user allows no power loss', { faults: ['partition', 'kill'] }, true, 0],
-])("whether a strike cuts the sender's power if %s", (_, changes, isUnsynced, count) => {
-  const calls = strikes(changes, {}, isUnsynced).flatMap((strike) => strike.calls);
-  expect(calls.filter(({ f, value }) => f === 'power-off' && Object(value)[0] === 'n1')).toHaveLength(count);
+const needsOf = (choices: ReturnType<typeof choose>) =>
+  new Set(choices.map((choice) => choice?.kind.needs.join()));
+
+it('repeats its most likely strike less often than chance would', () => {
+  const isolations = (choices: ReturnType<typeof choose>) =>
+    choices.filter((choice) => choice?.kind.weights[1] === 10).length;
+  const first = Array.from({ length: 200 }, (_, seed) =>
+    new StrikeChooser().choose(occasion, Stream.of(seed).source()),
+  );
+  expect(isolations(choose(200))).toBeLessThan(0.75 * isolations(first));
 });
 
-it.each([
-  ['n1', 'n2'],
-  ['n2', 'n1'],
-])('if %s has just returned, most strikes cut off %s', (returned, other) => {
-  const away = strikes({}, { returned: [returned] }, false).flatMap((strike) => nodesAway(nodes, strike));
-  expect(away.filter((node) => node === other).length).toBeGreaterThan(50);
+it('holds only a message that has not left', () => {
+  const holds = choose(200).filter((choice) => choice?.kind.needs.includes('hold'));
+  expect(new Set(holds.map((choice) => choice?.when))).toEqual(new Set(['before']));
+  expect(needsOf(choose(200, { sides: ['after'] }))).not.toContain('hold');
+  expect(needsOf(choose(200, { hasMessage: false }))).not.toContain('hold');
+});
+
+it('only crashes a node at a sync', () => {
+  expect(needsOf(choose(50, { purpose: 'sync' }))).toEqual(new Set(['power', 'partition,power']));
+  expect(choose(1, { purpose: 'sync', faults: ['partition'] })).toEqual([undefined]);
+});
+
+it('takes a preferred fault first', () => {
+  expect(needsOf(choose(20, { preferred: ['hold'] }))).toEqual(new Set(['hold']));
 });

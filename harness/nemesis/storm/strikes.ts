@@ -1,184 +1,195 @@
-// Draws what a storm does to the two ends of a message. Each strike ends the one before it, so a majority can usually go on. Pure.
+// What a storm can do at a moment, and which of that it does: most likely what it has tried least in the same situation.
 
+import type { Trigger } from '../../../checkers/faults/trigger.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
-import type { Grudge, Link, NodeName } from '../../core/environment.ts';
+import type { NodeName } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
-import type { Step } from '../../core/step-watch.ts';
 import { pickWeighted } from '../../generator/parallel.ts';
-import { components, grudgeJson, oneWay, refuses, withoutMajority } from '../network/grudges.ts';
+import { leaseJumpMs } from '../clock/aimed-skew.ts';
+import { components, oneWay } from '../network/grudges.ts';
+import { type Damage, isolate } from './damage.ts';
+import { type StormFault, type stopFaults, stormCalls } from './storm-faults.ts';
 
-/** The calls that stop a node, and those that bring it back. */
-const stops = {
-  pause: ['pause', 'resume'],
-  kill: ['kill', 'start'],
-  power: ['power-off', 'power-on'],
-} as const;
-
-type Stop = keyof typeof stops;
-
-/** A storm needs at least one of these. */
-export const strikingFaults: readonly string[] = ['partition', ...Object.keys(stops)];
-
-export interface Arsenal {
+export interface Aim {
   readonly nodes: readonly NodeName[];
-  readonly faults: readonly string[];
-  /** The faults that the run has not injected yet. They come first, so that a short run has them all. */
-  readonly unused: readonly string[];
-  /** The share of strikes that also crash a node and restart it at once. */
-  readonly rebootShare: number;
-  /** A storm cuts the power at the first step that leaves data unsynced. Some stores always have such data. */
-  readonly hasLostUnsynced: boolean;
+  readonly node: NodeName;
+  /** The receiver of its message, or else any other node. */
+  readonly peer: NodeName;
+  /** The last other node that was elected, or else the peer. */
+  readonly leader: NodeName;
+  readonly random: Random;
 }
 
-/** What a strike leaves in force. */
-export interface Damage {
-  readonly grudge?: Grudge;
-  readonly stopped?: { readonly fault: Stop; readonly node: NodeName };
-  /** The nodes that the strike before this one had taken away. */
-  readonly returned?: readonly NodeName[];
+export interface Strike {
+  /** Replaces the storm's damage. */
+  readonly damage?: Damage;
+  /** They come after that. */
+  readonly calls?: readonly Call[];
+  /** The damage must last until the node campaigns. */
+  readonly awaitsCampaign?: true;
 }
 
-export interface Strike extends Damage {
-  readonly calls: readonly Call[];
-  readonly faults: readonly string[];
+/**
+ * - `promise`: the node has just vouched for something, as with a vote or an acknowledgment, which a crash may make it forget.
+ * - `request`: any other message, which begins something that may be cut off.
+ * - `sync`: only a crash can tell it from the message that follows it.
+ * - `deposal`, `lag`: the node must be taken away, as a leader or as a follower.
+ * - `absence`: it must be out of reach, but still run.
+ */
+const purposes = ['promise', 'request', 'sync', 'deposal', 'lag', 'absence'] as const;
+
+export type Purpose = (typeof purposes)[number];
+
+/** In the order of the purposes. */
+type Weights = readonly [number, number, number, number, number, number];
+
+export interface StrikeKind {
+  readonly needs: readonly StormFault[];
+  readonly weights: Weights;
+  /** It acts on the message itself, which must not have left yet. */
+  readonly needsMessage?: true;
+  readonly draw: (aim: Aim) => Strike;
 }
 
-type Cut = (nodes: readonly NodeName[], step: Link, random: Random) => Grudge | undefined;
+function restart(fault: 'kill' | 'power', value: readonly NodeName[]): readonly Call[] {
+  return stormCalls[fault].map((f) => ({ f, value }));
+}
 
-const cuts: readonly (readonly [weight: number, cut: Cut])[] = [
-  [18, (nodes, { from }, random) => isolate(nodes, from, random)],
-  [6, (nodes, { to }, random) => isolate(nodes, to, random)],
-  [2, (_, { from, to }) => components([[from], [to]])],
-  [1, (nodes, { from }) => oneWay(nodes, [from], 'deaf')],
-  [1, (nodes, { from }) => oneWay(nodes, [from], 'mute')],
-  [1, () => undefined],
+function cut(weights: Weights, grudgeOf: (aim: Aim) => NonNullable<Damage['grudge']>): StrikeKind {
+  return { needs: ['partition'], weights, draw: (aim) => ({ damage: { grudge: grudgeOf(aim) } }) };
+}
+
+function stop(weights: Weights, fault: (typeof stopFaults)[number]): StrikeKind {
+  return { needs: [fault], weights, draw: ({ node }) => ({ damage: { stopped: { fault, node } } }) };
+}
+
+function isolation(
+  weights: Weights,
+  more: readonly StormFault[],
+  callsOf: (aim: Aim) => readonly Call[],
+): StrikeKind {
+  const skew = more.includes('clock') && ({ isSkewed: true } as const);
+  return {
+    needs: ['partition', ...more],
+    weights,
+    draw: (aim) => ({
+      damage: { grudge: isolate(aim.nodes, aim.node, aim.random), ...skew },
+      calls: callsOf(aim),
+    }),
+  };
+}
+
+const othersOf = ({ nodes, node }: Aim): readonly NodeName[] => nodes.filter((other) => other !== node);
+
+const resetOf = (node: NodeName, peers: readonly NodeName[]): readonly Call[] => [
+  { f: 'start-reset', value: [[node], peers] },
+  { f: 'stop-reset' },
 ];
 
-const pauseShare = 1 / 10;
-/** Otherwise the messages that a partition has held back arrive late. */
-const resetShare = 1 / 2;
-/** Only if both ends crash is data lost that neither has synced. */
-const bothEndsShare = 1 / 4;
+/** The weights are for a promise, a request, a sync, a deposal, a lag and an absence. */
+const strikeKinds: readonly StrikeKind[] = [
+  isolation([2, 10, 0, 10, 4, 3], [], () => []),
+  // The leader overstays its lease, and the others stop honoring it early.
+  isolation([0, 1, 0, 8, 0, 0], ['clock'], (aim) => [
+    { f: 'bump-clock', value: { targets: [aim.node], byMs: -leaseJumpMs } },
+    { f: 'bump-clock', value: { targets: othersOf(aim), byMs: leaseJumpMs } },
+  ]),
+  // A follower that restarts no longer knows when it last heard from the leader.
+  isolation([0, 0, 0, 2, 0, 0], ['kill'], (aim) => restart('kill', othersOf(aim))),
+  cut([3, 3, 0, 0, 0, 0], ({ nodes, peer, random }) => isolate(nodes, peer, random)),
+  cut([1, 6, 0, 0, 0, 0], ({ nodes, leader, random }) => isolate(nodes, leader, random)),
+  cut([1, 1, 0, 7, 0, 0], ({ node, peer }) => components([[node], [peer]])),
+  cut([0.5, 1, 0, 1, 0, 0], ({ nodes, node }) => oneWay(nodes, [node], 'deaf')),
+  cut([0.5, 0.5, 0, 1, 0, 0], ({ nodes, node }) => oneWay(nodes, [node], 'mute')),
+  // It heals, so that what the cut has held back arrives in the middle of a step.
+  { needs: [], weights: [1, 2, 0, 0, 0, 0], draw: () => ({ damage: {} }) },
+  stop([1, 3, 0, 3, 1, 0.1], 'pause'),
+  stop([1, 1, 1, 2, 4, 0], 'kill'),
+  stop([1, 1, 1, 2, 4, 0], 'power'),
+  // Its peer is cut off too, so that an election comes before anything can repair the node.
+  {
+    needs: ['partition', 'power'],
+    weights: [7, 1, 2, 0, 0, 0],
+    draw: ({ nodes, node, peer, random }) => ({
+      damage: { grudge: isolate(nodes, peer, random) },
+      calls: restart('power', [node]),
+    }),
+  },
+  // Nothing can repair it while it is cut off, and its requests for votes show what is left of its log.
+  {
+    needs: ['partition', 'power'],
+    weights: [12, 0, 4, 0, 0, 0],
+    draw: ({ nodes, node, random }) => ({
+      damage: { grudge: isolate(nodes, node, random) },
+      calls: restart('power', [node]),
+      awaitsCampaign: true,
+    }),
+  },
+  {
+    needs: ['power'],
+    weights: [0, 4, 0, 0, 0, 0],
+    draw: ({ peer }) => ({ calls: restart('power', [peer]) }),
+  },
+  {
+    needs: ['power'],
+    weights: [6, 1, 6, 0, 0, 0],
+    draw: ({ node }) => ({ calls: restart('power', [node]) }),
+  },
+  { needs: ['kill'], weights: [3, 1, 3, 0, 0, 0], draw: ({ node }) => ({ calls: restart('kill', [node]) }) },
+  // Only if all crash is data lost that none has synced.
+  {
+    needs: ['power'],
+    weights: [1, 0.5, 2, 0, 0, 0],
+    draw: ({ nodes }) => ({ calls: restart('power', nodes) }),
+  },
+  {
+    needs: ['reset'],
+    weights: [2, 3, 0, 0, 0, 0],
+    draw: (aim) => ({ calls: resetOf(aim.node, othersOf(aim)) }),
+  },
+  {
+    needs: ['hold'],
+    weights: [5, 6, 0, 0, 0, 0],
+    needsMessage: true,
+    draw: ({ node }) => ({ calls: [{ f: 'hold', value: [node] }] }),
+  },
+];
 
-export function drawStrike(arsenal: Arsenal, before: Damage, step: Step, random: Random): Strike {
-  // The end that has just returned seldom leads, and only the loss of a leader brings an election.
-  const ends = before.returned?.includes(step.from) ? { from: step.to, to: step.from } : step;
-  const damage = drawDamage(arsenal, ends, random);
-  const change = replace(before, damage);
-  const extras = [
-    drawReset(arsenal, before, damage, random),
-    damage.stopped ? undefined : drawReboot(arsenal, step, random),
-  ].filter((extra) => extra !== undefined);
-  return {
-    ...change,
-    returned: nodesAway(arsenal.nodes, before),
-    calls: [change, ...extras].flatMap(({ calls }) => calls),
-    faults: [change, ...extras].flatMap(({ faults }) => faults),
-  };
+const afterShare = 3 / 4;
+
+export interface Occasion {
+  readonly situation: string;
+  readonly purpose: Purpose;
+  readonly sides: readonly Trigger['when'][];
+  readonly faults: readonly StormFault[];
+  /** A strike with one of these is chosen if there is any. */
+  readonly preferred: readonly StormFault[];
+  readonly hasMessage: boolean;
 }
 
-/** Takes a minority away, and leaves the other nodes healthy and connected. */
-export function drawLastStrike({ nodes, faults }: Arsenal, before: Damage, random: Random): Strike {
-  // The node that was struck last is the most likely to be stuck, so the majority must need it.
-  const struck = nodesAway(nodes, before);
-  const node = random.pick(nodes.filter((each) => !struck.includes(each)));
-  return replace(
-    before,
-    faults.includes('partition')
-      ? { grudge: isolate(nodes, node, random) }
-      : { stopped: { fault: random.pick(stopsAmong(faults)), node } },
-  );
-}
+export class StrikeChooser {
+  readonly #tries = new Map<string, number>();
 
-export function nodesAway(nodes: readonly NodeName[], { grudge, stopped }: Damage): readonly NodeName[] {
-  return nodes.filter((node) => node === stopped?.node || (grudge?.get(node)?.size ?? 0) > nodes.length / 2);
-}
-
-/** Whether the damage takes a minority away, and leaves the others connected. They then owe a write. */
-export function leavesMajority(nodes: readonly NodeName[], { grudge, stopped }: Damage): boolean {
-  if (grudge === undefined) return stopped !== undefined;
-  return grudge.size === nodes.length;
-}
-
-/** A majority owes no write while other roles can still send theirs to the minority. */
-export function cutFromOtherRoles(
-  { nodes, allNodes }: { readonly nodes: readonly NodeName[]; readonly allNodes: readonly NodeName[] },
-  { grudge }: Damage,
-): readonly Call[] {
-  if (grudge === undefined || allNodes.length === nodes.length) return [];
-  const minority = withoutMajority(grudge, nodes);
-  return replace({}, { grudge: components([minority, allNodes.filter((node) => !minority.includes(node))]) })
-    .calls;
-}
-
-/** The new damage comes first, since it must not miss its moment. */
-export function replace(before: Damage, { grudge, stopped }: Damage): Strike {
-  const calls: Call[] = [];
-  const staysStopped = stopped !== undefined && stopped.node === before.stopped?.node;
-  if (staysStopped) return { ...before, calls, faults: [] };
-  if (grudge) calls.push({ f: 'start-partition', value: grudgeJson(grudge) });
-  if (stopped) calls.push({ f: stops[stopped.fault][0], value: [stopped.node] });
-  if (before.grudge && !grudge) calls.push({ f: 'stop-partition' });
-  if (before.stopped) calls.push({ f: stops[before.stopped.fault][1], value: [before.stopped.node] });
-  return {
-    ...(grudge && { grudge }),
-    ...(stopped && { stopped }),
-    calls,
-    faults: [...(grudge ? ['partition'] : []), ...(stopped ? [stopped.fault] : [])],
-  };
-}
-
-/** Whether to use the fault this time. */
-function draws({ faults, unused }: Arsenal, fault: string, share: number, random: Random): boolean {
-  return faults.includes(fault) && (random.next() < share || unused.includes(fault));
-}
-
-function drawDamage(arsenal: Arsenal, step: Link, random: Random): Damage {
-  const { nodes, faults } = arsenal;
-  if (!faults.includes('partition'))
-    return { stopped: { fault: pickStop(arsenal, stopsAmong(faults), random), node: step.from } };
-  if (draws(arsenal, 'pause', pauseShare, random)) return { stopped: { fault: 'pause', node: step.from } };
-  const weights = cuts.map(([weight]) => weight);
-  const grudge = cuts[pickWeighted(weights, random.next())]?.[1](nodes, step, random);
-  return grudge ? { grudge } : {};
-}
-
-/** Breaks the connections of a node whose links have just been freed, so that what was waiting on them is lost. */
-function drawReset(arsenal: Arsenal, before: Damage, after: Damage, random: Random): Strike | undefined {
-  const { nodes } = arsenal;
-  const separates = ({ grudge }: Damage, a: NodeName, b: NodeName): boolean =>
-    grudge !== undefined && (refuses(grudge, a, b) || refuses(grudge, b, a));
-  const freedPeers = (node: NodeName): NodeName[] =>
-    nodes.filter((peer) => separates(before, node, peer) && !separates(after, node, peer));
-  const [node = ''] = nodes.toSorted((a, b) => freedPeers(b).length - freedPeers(a).length);
-  if (freedPeers(node).length === 0 || !draws(arsenal, 'reset', resetShare, random)) return undefined;
-  const calls = [{ f: 'start-reset', value: [[node], freedPeers(node)] }, { f: 'stop-reset' }];
-  return { calls, faults: ['reset'] };
-}
-
-function drawReboot(arsenal: Arsenal, { from, to, isUnsynced }: Step, random: Random): Strike | undefined {
-  const crashes = stopsAmong(arsenal.faults).filter((fault) => fault !== 'pause');
-  if (crashes.length === 0) return undefined;
-  const losesUnsynced = isUnsynced && crashes.includes('power') && !arsenal.hasLostUnsynced;
-  const fault = losesUnsynced ? 'power' : pickStop(arsenal, crashes, random);
-  if (!losesUnsynced && !draws(arsenal, fault, arsenal.rebootShare, random)) return undefined;
-  const value = random.next() < bothEndsShare ? [from, to] : [from];
-  return { calls: stops[fault].map((f) => ({ f, value })), faults: [fault] };
-}
-
-function stopsAmong(faults: readonly string[]): readonly Stop[] {
-  return faults.filter((fault): fault is Stop => Object.hasOwn(stops, fault));
-}
-
-function pickStop({ unused }: Arsenal, choices: readonly Stop[], random: Random): Stop {
-  // A power loss destroys all that a kill does, and more.
-  const weighted = choices.flatMap((fault) => (fault === 'power' ? [fault, fault, fault] : fault));
-  return choices.find((fault) => unused.includes(fault)) ?? random.pick(weighted);
-}
-
-/** In a cluster of five or more, other nodes may share its side. */
-function isolate(nodes: readonly NodeName[], node: NodeName, random: Random): Grudge {
-  const others = random.shuffle(nodes.filter((other) => other !== node));
-  const companions = random.integer(Math.ceil(nodes.length / 2) - 1);
-  return components([[node, ...others.slice(0, companions)], others.slice(companions)]);
+  /** Undefined if no strike is possible. */
+  choose(occasion: Occasion, random: Random): { kind: StrikeKind; when: Trigger['when'] } | undefined {
+    const { situation, purpose, sides, faults, preferred, hasMessage } = occasion;
+    // Before a promise or a request, a strike does about the same as after the message that has caused it.
+    const isAfter = (purpose === 'promise' || purpose === 'request') && random.next() < afterShare;
+    const ownSides = isAfter ? (['after'] as const) : sides;
+    const possible = strikeKinds.flatMap((kind, number) => {
+      const weight = kind.weights[purposes.indexOf(purpose)] ?? 0;
+      if (weight === 0 || !kind.needs.every((fault) => faults.includes(fault))) return [];
+      const allowed = kind.needsMessage ? sides.filter((when) => hasMessage && when === 'before') : ownSides;
+      return allowed.map((when) => {
+        const name = `${number} ${when} ${situation}`;
+        return { kind, when, name, weight: weight / allowed.length / (1 + (this.#tries.get(name) ?? 0)) };
+      });
+    });
+    const owed = possible.filter(({ kind }) => kind.needs.some((fault) => preferred.includes(fault)));
+    const candidates = owed.length > 0 ? owed : possible;
+    const weights = candidates.map(({ weight }) => weight ** 2);
+    const chosen = candidates[pickWeighted(weights, random.next())];
+    if (chosen !== undefined) this.#tries.set(chosen.name, (this.#tries.get(chosen.name) ?? 0) + 1);
+    return chosen;
+  }
 }

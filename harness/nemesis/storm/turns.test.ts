@@ -24,7 +24,7 @@ function callsWith(serves: (node: string, ms: number) => boolean) {
   ] as const;
   const nemesis = script(faults.map(([ms, call]) => ({ time: ms * nanosPerMs, thread: 'nemesis', call })));
   const readOf = (key: string) => ({ f: 'read', key });
-  const paced = pacedByStorms({ rate: 20, nodes, nodeCount: 3, readOf, stream: Stream.of(1) });
+  const paced = pacedByStorms({ rate: 20, nodes, servers: nodes, readOf, stream: Stream.of(1) });
   const writes = fromFunction((n) => ({ f: 'write', key: `k${n}`, value: n }));
   function reply(op: Op): Reply {
     const value = { status: 'applied', evidence: { grudge } };

@@ -17,8 +17,8 @@ import { cutOffBy } from '../await-write.ts';
 export interface TurnOptions {
   readonly rate: number;
   readonly nodes: readonly NodeName[];
-  /** How many nodes have clients. Threads are spread over them in turn. */
-  readonly nodeCount: number;
+  /** The nodes that have clients. Threads are spread over them in turn. */
+  readonly servers: readonly NodeName[];
 }
 
 export interface Turn {
@@ -74,17 +74,17 @@ export function nextInTurn(
 }
 
 /** A workload's last threads are its writers. Their reads have not been refused yet, so they still begin at their own nodes. */
-function withRound(turn: Turn, { time, threads }: Context, { nodeCount }: TurnOptions): Turn {
+function withRound(turn: Turn, { time, threads }: Context, { servers }: TurnOptions): Turn {
   const { share, minMs, maxMs } = roundGap;
   const gapMs = Math.min(maxMs, Math.max(minMs, Math.round((share * (time - turn.since)) / nanosPerMs)));
-  const ofEachNode = threads.filter((thread) => thread !== 'nemesis').slice(-nodeCount);
+  const ofEachNode = threads.filter((thread) => thread !== 'nemesis').slice(-servers.length);
   // Clients that back off may not have finished the last round.
   const unasked = [...new Set([...turn.unasked, ...ofEachNode])];
   return { ...turn, unasked, roundAt: time + gapMs * nanosPerMs };
 }
 
 /** If the workload has only reads for this thread, it takes another thread's write. */
-function writeOn(thread: Thread, workload: OpGenerator, context: Context): Next {
+export function writeOn(thread: Thread, workload: OpGenerator, context: Context): Next {
   const { time, threads, processOf, threadOf } = context;
   for (const asked of [thread, ...threads]) {
     const next = workload.next({ time, threads, processOf, threadOf, free: [asked] });

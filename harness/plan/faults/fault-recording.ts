@@ -3,12 +3,14 @@
 import { abandonedKills } from '../../../checkers/faults/abandoned-kills.ts';
 import { type Evidence, parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
+import type { Trigger } from '../../../checkers/faults/trigger.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { defined } from '../../core/defined.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../../facts/plan-summary.ts';
+import { burstCall, startStorm } from '../../facts/storm-conditions.ts';
 import { pairsOf, upgradeEntry } from '../../facts/version-pair.ts';
 import { appliedAmounts } from '../../nemesis/clock/clock-amounts.ts';
 import type { FaultBand } from '../../nemesis/nemesis.ts';
@@ -50,6 +52,8 @@ export interface RecordedCall {
   readonly tookMs: number;
   readonly f: string;
   readonly value?: Json;
+  /** The call waits for it, from `atMs` on. */
+  readonly trigger?: Trigger;
 }
 
 /** The calls that had an effect or were cut short, on the nodes that were chosen. */
@@ -76,7 +80,7 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       // A fault in rare code has to wait for that code again, and the cut of a leader's link for the election.
       const targets =
         evidence.reached === undefined && evidence.shape !== 'leader-link'
-          ? (evidence.grudge ?? evidence.between ?? evidence.targets ?? evidence.conditions)
+          ? (evidence.grudge ?? evidence.between ?? evidence.targets ?? evidence.conditions ?? evidence.burst)
           : history.value(history.partner(index));
       const how = defined({ program: evidence.program, force: evidence.force });
       const chosen = targets === undefined || Object.keys(how).length === 0 ? targets : { targets, ...how };
@@ -84,8 +88,14 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       if (wasBegun && chosen !== undefined)
         calls[beginning] = { ...(calls[beginning] as RecordedCall), value: chosen };
       const call = { atMs: (begun - start) / nanosPerMs, tookMs: (time - begun) / nanosPerMs, f };
+      const trigger = evidence.trigger ?? evidence.held;
       const values = clockValues(f, evidence) ?? [chosen];
-      calls.push(...values.map((each) => ({ ...call, ...(each !== undefined && { value: each }) })));
+      calls.push(
+        ...values.map((each, i) => ({
+          ...call,
+          ...defined({ value: each, trigger: i === 0 ? trigger : undefined }),
+        })),
+      );
     }
   }
   return {
@@ -120,7 +130,7 @@ const nameOf = (word: string): string => word.replace(/:.*/s, '');
 export function recordedScript(recording: FaultRecording): Script {
   const { calls, operations } = recording;
   if (operations === undefined) return recordedSequence(recording);
-  const faults = calls.map(({ atMs, f, value }) => ({ atMs, f, ...defined({ value }) }));
+  const faults = calls.map(({ tookMs: _tookMs, ...call }) => call);
   return { replaces: 'run', run: (stage) => followRecording(stage, [...faults, ...operations]) };
 }
 
@@ -128,10 +138,9 @@ export function recordedScript(recording: FaultRecording): Script {
 function recordedSequence({ calls, lengthMs }: FaultRecording): Script {
   const pauseUntil = (atMs: number, before: RecordedCall | undefined): number =>
     Math.max(0, before === undefined ? atMs : atMs - before.atMs - before.tookMs);
-  const steps = calls.map(({ atMs, f, value }, index) => ({
+  const steps = calls.map(({ atMs, tookMs: _tookMs, ...call }, index) => ({
     pauseMs: pauseUntil(atMs, calls[index - 1]),
-    f,
-    ...defined({ value }),
+    ...call,
   }));
   return faultSequence(steps, pauseUntil(lengthMs, calls.at(-1)));
 }
@@ -173,7 +182,9 @@ export function withInjections(
 ): FaultRecording {
   const calls = injections.flat().sort((a, b) => a.atMs - b.atMs);
   const used = recordedBands(recording)
-    .filter(({ from, to }) => calls.some(({ f }) => [...from, ...to].includes(callBegunBy(f) ?? f)))
+    .filter(({ from, to }) =>
+      calls.some(({ f }) => [...from, ...to].includes(f === burstCall ? startStorm : (callBegunBy(f) ?? f))),
+    )
     .map(({ name }) => name);
   return { ...recording, calls, faults: recording.faults.filter((word) => used.includes(nameOf(word))) };
 }

@@ -2,6 +2,7 @@
 // seed and a description of the violation.
 
 import * as v from 'valibot';
+import { parseTrigger, type Trigger, triggerEvents } from '../../../checkers/faults/trigger.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
 import { withLowerCaseFault } from '../../nemesis/fault-targets.ts';
@@ -22,6 +23,11 @@ const text = v.pipe(v.string(), v.nonEmpty());
 
 export const faultsShape = v.array(v.pipe(text, v.transform(withLowerCaseFault)));
 
+export const triggerShape = v.custom<Trigger>(
+  (value) => parseTrigger(value as Json) !== undefined,
+  `expected a trigger such as {"when":"after","node":"n1","event":"vote"}, with one of these events: ${triggerEvents.join(', ')}`,
+);
+
 /** The fault calls, timed from the start of the fault phase. */
 export const callsShape = v.array(
   typedObject({
@@ -29,6 +35,7 @@ export const callsShape = v.array(
     tookMs: v.optional(milliseconds, 0),
     f: v.pipe(text, v.toLowerCase()),
     value: v.exactOptional(v.custom<Json>(() => true)),
+    trigger: v.exactOptional(triggerShape),
   }),
 );
 

@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { isAimedAt } from '../../../checkers/coverage/named-targets.ts';
+import { evidenceIn } from '../../../checkers/faults/fault-record.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { TestPlan } from '../../controller/state/test-plan.ts';
@@ -11,8 +12,8 @@ import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { awaitWriteCall } from '../../nemesis/await-write.ts';
-import { callName, callValue } from '../../nemesis/call-targets.ts';
-import { faultSequence, timedFaults } from '../../scenario/listed-steps.ts';
+import { callName, callValue, checkTriggerNodes } from '../../nemesis/call-targets.ts';
+import { faultSequence, type TimedCall, timedFaults } from '../../scenario/listed-steps.ts';
 import type { Script } from '../../scenario/script.ts';
 import { parseJsonc } from '../config/parse-jsonc.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
@@ -20,6 +21,7 @@ import type { TestConfig } from '../config/test-config.ts';
 import { durationMs } from '../flags/duration.ts';
 import { parseSeed } from '../settings/value-types.ts';
 import { type RecordedCall } from './fault-recording.ts';
+import { triggerShape } from './saved-finding.ts';
 import { simulatedWarmUpMs } from './simulated-timing.ts';
 
 /**
@@ -34,8 +36,17 @@ export function invokedFaultCalls(history: History, tickNanos = nanosPerMs): rea
     const [f, value] = [history.f(index), history.value(index)];
     if (f === 'phase') isMain = value === 'main';
     else if (isMain) {
-      const atMs = (Math.floor(history.time(index) / tickNanos) * tickNanos) / nanosPerMs;
-      calls.push({ atMs, tookMs: 0, f, ...(value !== undefined && { value }) });
+      const completion = history.partner(index);
+      const { trigger } = completion === -1 ? {} : evidenceIn(history.value(completion));
+      // The exact time tells a trigger from an earlier one of its kind. The calls that follow it at once share that time.
+      const nanos = trigger === undefined ? tickNanos : 1;
+      const ownMs = (Math.floor(history.time(index) / nanos) * nanos) / nanosPerMs;
+      calls.push({
+        atMs: Math.max(ownMs, calls.at(-1)?.atMs ?? 0),
+        tookMs: 0,
+        f,
+        ...defined({ value, trigger }),
+      });
     }
   }
   return calls;
@@ -43,7 +54,10 @@ export function invokedFaultCalls(history: History, tickNanos = nanosPerMs): rea
 
 /** The test of a simulated store with only these fault calls. With all of its own, it repeats exactly. */
 export function withFaultCalls(config: SavedConfig, calls: readonly RecordedCall[]): SavedConfig {
-  const entries = calls.map(({ atMs, f, value }) => (value === undefined ? [atMs, f] : [atMs, f, value]));
+  const entries = calls.map(({ atMs, f, value, trigger }) => {
+    if (trigger !== undefined) return [atMs, f, value ?? null, trigger];
+    return value === undefined ? [atMs, f] : [atMs, f, value];
+  });
   return { ...config, faultCalls: JSON.stringify(entries) };
 }
 
@@ -92,7 +106,12 @@ function parseThread(text: string, concurrency: number): number {
 }
 
 const callsShape = v.array(
-  v.strictTuple([v.pipe(v.number(), v.minValue(0)), v.string(), v.optional(v.custom<Json>(() => true))]),
+  v.strictTuple([
+    v.pipe(v.number(), v.minValue(0)),
+    v.string(),
+    v.optional(v.custom<Json>(() => true)),
+    v.optional(triggerShape),
+  ]),
 );
 
 function entriesOf(text: string): v.InferOutput<typeof callsShape> {
@@ -118,40 +137,36 @@ function parseFaultCalls(
 ): Pick<TestPlan, 'script' | 'endsOnStall' | 'summary'> {
   const endMs = summary.timeLimitMs + (summary.addedWarmUpMs ?? 0);
   const cluster = { flag: '--fault-calls', faults, nodes: summary.nodes };
-  const entries = entriesOf(text).map(([atMs, typed, value]): [number, string, Json | undefined] => {
+  const calls = entriesOf(text).map(([atMs, typed, given, trigger]): TimedCall => {
     const f = callName(cluster, typed);
+    checkTriggerNodes(cluster, f, trigger);
+    const named = trigger === undefined ? given : (given ?? undefined);
     // A call after the end is never made.
-    return [atMs, f, atMs > endMs + overtimeMs ? value : callValue(cluster, f, value)];
+    const value = atMs > endMs + overtimeMs ? named : callValue(cluster, f, named);
+    return { atMs, f, ...defined({ value, trigger }) };
   });
   // The list replaces the schedule, so it decides which of the named targets are hit.
-  const targets = summary.targets?.filter((target) =>
-    entries.some(([, , value]) => isAimedAt(target, value)),
-  );
+  const targets = summary.targets?.filter((target) => calls.some(({ value }) => isAimedAt(target, value)));
   const aimed = { ...summary, ...(targets && { targets }) };
-  if (entries.some(([, f]) => f === awaitWriteCall)) {
+  if (calls.some(({ f }) => f === awaitWriteCall)) {
     if (overtimeMs === 0)
       throw new UsageError(
         `--fault-calls: "${awaitWriteCall}" waits for up to --overtime; add --overtime 30s`,
       );
     return {
-      script: inSequence(entries, warmUpMs, endMs),
+      script: inSequence(calls, warmUpMs, endMs),
       ...(stopOnCrash && { endsOnStall: true }),
       summary: aimed,
     };
   }
-  const calls = entries.map(([atMs, f, value]) => ({ atMs, f, ...defined({ value }) }));
   return { script: timedFaults(calls), summary: aimed };
 }
 
 /** The times of a list with waits leave out how long the waits and the calls take, and so does the time limit. */
-function inSequence(entries: v.InferOutput<typeof callsShape>, startMs: number, endMs: number): Script {
-  const sorted = entries.filter(([atMs]) => atMs <= endMs).toSorted(([a], [b]) => a - b);
+function inSequence(listed: readonly TimedCall[], startMs: number, endMs: number): Script {
+  const sorted = listed.filter(({ atMs }) => atMs <= endMs).toSorted((a, b) => a.atMs - b.atMs);
   const pauseUntil = (atMs: number, index: number): number =>
-    Math.max(0, atMs - Math.max(startMs, sorted[index - 1]?.[0] ?? 0));
-  const calls = sorted.map(([atMs, f, value], index) => ({
-    pauseMs: pauseUntil(atMs, index),
-    f,
-    ...defined({ value }),
-  }));
+    Math.max(0, atMs - Math.max(startMs, sorted[index - 1]?.atMs ?? 0));
+  const calls = sorted.map(({ atMs, ...call }, index) => ({ pauseMs: pauseUntil(atMs, index), ...call }));
   return faultSequence(calls, pauseUntil(endMs, sorted.length));
 }

@@ -20,7 +20,11 @@ export function checkScenario({ plan, scenario: end, isPartial, timeline }: Chec
   if (end.kind === 'finished') {
     const detail = `the scenario ran to its end in ${plural(end.steps, 'step')}`;
     return {
-      items: [met(goal, detail, { count: end.steps, unit: 'steps' }), ...unansweredCalls(timeline.history)],
+      items: [
+        met(goal, detail, { count: end.steps, unit: 'steps' }),
+        ...unansweredCalls(timeline.history),
+        ...(end.missedTriggers ?? []).map(missedTrigger),
+      ],
     };
   }
   const { kind, place, reason } = end;
@@ -30,6 +34,14 @@ export function checkScenario({ plan, scenario: end, isPartial, timeline }: Chec
   const summary = `${place}: an assertion failed: ${reason}`;
   const violations = [{ name: place, sentence: summary }];
   return asOneCheck(scenarioCheck, { validity: 'invalid', summary, violations }, noEvidence);
+}
+
+function missedTrigger(place: string): UncheckedItem {
+  return unchecked({
+    level: 'warning',
+    name: `the trigger at ${place}`,
+    why: 'its event did not come within its timeout',
+  });
 }
 
 /** A correct store may refuse them all, but then the verdict rests on the workload alone. */

@@ -10,6 +10,7 @@ import {
   isStorm,
 } from '../../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../../checkers/faults/rare-places.ts';
+import { triggerText } from '../../../checkers/faults/trigger.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
@@ -107,6 +108,8 @@ function lengthText(nanos: number): string {
 
 /** The moment that the fault was timed for, as a clause with a leading space; empty if there was none. */
 export function placeText(span: FaultSpan, calls: readonly FaultCall[], { heldAtEnd = [] }: TestRun): string {
+  const { trigger, held: message } = span.outcome.evidence;
+  if (trigger !== undefined && message === undefined) return ` ${triggerText(trigger)}`;
   if (span.outcome.evidence.replyInFlight !== undefined) return ' between a request and its reply';
   const [reached] = rarePlacesIn(span.outcome.evidence);
   if (reached !== undefined) return ` as it reaches ${reached}`;

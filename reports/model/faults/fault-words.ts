@@ -3,6 +3,7 @@
 import { sidesOf } from '../../../checkers/faults/connectivity.ts';
 import type { Evidence, FaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { affectedTargets } from '../../../checkers/faults/fault-spans.ts';
+import { messageText } from '../../../checkers/faults/trigger.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { pushTo } from '../../../checkers/push-to.ts';
@@ -208,6 +209,7 @@ const changeVersion: Describe = (who, { version }) => ({
 });
 
 const stormClients = new Map([
+  ['light', ' with few calls'],
   ['bursts', ' with calls in bursts'],
   ['idle', ' with almost idle clients'],
   ['reads', ' with clients that only read'],
@@ -236,6 +238,10 @@ const descriptions: ReadonlyMap<string, Describe> = new Map(
     'start-loss': onLinks('drop some packets %', 'stop dropping packets'),
     'start-duplicate': onLinks('duplicate some packets %', 'stop duplicating packets'),
     'start-reorder': onLinks('reorder some packets %', 'stop reordering packets'),
+    hold: (who, { held = { event: 'message' } as const }) => ({
+      harm: `delay ${messageText(held)} that ${who} sends`,
+      heal: () => `deliver what was delayed from ${who}`,
+    }),
     kill: stopping('kill %', 'restart %'),
     terminate: stopping('terminate %', 'restart %'),
     pause: stopping('pause %', 'resume %'),

@@ -3,6 +3,7 @@
 import { abandonedSpans } from '../../../checkers/faults/abandoned-kills.ts';
 import { type FaultSpan, faultSpans, isStorm } from '../../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../../checkers/faults/node-faults.ts';
+import { triggerText } from '../../../checkers/faults/trigger.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
@@ -49,6 +50,7 @@ export function describeFaultsBetween(
           isHealed: heal !== undefined,
           met: describeTargets(span.outcome, targets),
           reach: findReach(span, targets),
+          trigger: span.outcome.evidence.trigger,
         };
       });
     })
@@ -58,6 +60,7 @@ export function describeFaultsBetween(
     name: 'kill for a skipped corruption',
     isHealed: outage.to < Infinity,
     met: [outage.node],
+    trigger: undefined,
     reach: outage.node === node ? reach.node : reach.others,
   }));
   const all = [...injected, ...abandoned];
@@ -70,7 +73,7 @@ export function describeFaultsBetween(
   const lines = all
     .filter((fault) => !omitted.includes(fault))
     .sort((a, b) => a.reach - b.reach || a.from - b.from)
-    .map(spanText);
+    .map((fault) => spanText(fault) + (fault.trigger ? `, ${triggerText(fault.trigger)}` : ''));
   if (omitted.length === 0) return lines;
   return [
     ...lines,

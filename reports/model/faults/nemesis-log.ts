@@ -3,6 +3,7 @@
 import { callBegunBy, type FaultSpan, faultCalls, faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { momentText } from '../../../checkers/time-text.ts';
+import { burstCall } from '../../../harness/facts/storm-conditions.ts';
 import type { TestRun } from '../../../harness/run-directory/finished-run.ts';
 import { safeLine } from '../../text/safe-text.ts';
 import { asSentence } from '../violation/describe-violation.ts';
@@ -32,7 +33,7 @@ export function nemesisLog(run: TestRun): readonly LoggedFault[] {
 }
 
 function isRoutine({ f, kind, status }: FaultAction): boolean {
-  if (f === 'phase') return true;
+  if (f === 'phase' || f === burstCall) return true;
   if (kind === 'harm' || status === 'failed' || status === 'unknown') return false;
   return kind === 'heal' || callBegunBy(f) !== undefined || /^(?:await|settle)-/.test(f);
 }

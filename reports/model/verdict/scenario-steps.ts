@@ -1,6 +1,7 @@
 // What became of each step of a scenario. The counts of a run are mostly its workload's, so they do not show a refused call.
 
 import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
+import { messageText, triggerText } from '../../../checkers/faults/trigger.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { momentText } from '../../../checkers/time-text.ts';
@@ -48,8 +49,10 @@ function stepText({ place, invocation, completion, count }: Step): string {
 
 function faultText({ f, value }: Op): string {
   const { status = 'failed', evidence = {} } = parseFaultRecord(value) ?? {};
-  const what = f === 'start-partition' ? evidence.note : evidence.targets?.join(', ');
-  return `${f}${what === undefined ? '' : ` (${what})`}: ${status}`;
+  const { note, targets, trigger, held } = evidence;
+  if (held !== undefined) return `${f} (${held.node}: ${messageText(held)}): ${status}`;
+  const what = f === 'start-partition' ? note : targets?.join(', ');
+  return `${f}${what === undefined ? '' : ` (${what})`}${trigger ? ` ${triggerText(trigger)}` : ''}: ${status}`;
 }
 
 function callText({ f, key, value }: Op, { type, node, value: result, error }: Op): string {

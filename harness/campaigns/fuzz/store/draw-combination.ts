@@ -42,14 +42,14 @@ interface Shape {
 const shapes: readonly Shape[] = [
   { faults: 3, maxDisruptive: 2 },
   { faults: 2, maxDisruptive: 2, themes: ['outages'] },
-  { faults: 1, maxDisruptive: 1, themes: ['membership', 'storm'] },
+  { faults: 1, maxDisruptive: 1, themes: ['storm', 'membership'] },
   { faults: 2, maxDisruptive: 2, largeShare: 1 / 4, themes: ['retries', 'storm'] },
-  { faults: 1, maxDisruptive: 1, themes: ['damage'] },
+  { faults: 1, maxDisruptive: 1, themes: ['damage', 'storm'] },
   { faults: 6, maxDisruptive: 5, largeShare: 1 / 4, isLong: true },
   { faults: 3, maxDisruptive: 2, themes: ['membership', 'outages'] },
   { faults: 3, maxDisruptive: 3, largeShare: 1 },
   { faults: 2, maxDisruptive: 2, themes: ['storm'] },
-  { faults: 4, maxDisruptive: 3, themes: ['damage'] },
+  { faults: 4, maxDisruptive: 3, themes: ['damage', 'storm'] },
   { faults: 1, maxDisruptive: 1, themes: ['membership'] },
 ];
 
@@ -215,7 +215,7 @@ class Block {
   ): readonly string[] {
     const smallest = smallestOf(values);
     if (smallest === undefined) return values;
-    if (theme === 'membership') return [smallest];
+    if (theme === 'membership' || (theme === 'storm' && index % 2 === 0)) return [smallest];
     const group = Math.floor(index / 3);
     const larger = group === 0 ? 1 : this.#stream.fork(`setting ${name}`).integer(group, 3);
     return values.filter((value) => (value === smallest) !== (index % 3 === larger));

@@ -64,8 +64,9 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
   const load = drawShape(combination, stream);
   const chosen = settings.length > 0 && { settings: settings.map((entry) => entry.join('=')).join(',') };
   if (load === 'storm') {
-    const storm = stormSettings(search, (combination.theme?.turn ?? 0) % 2 === 0 ? 'long' : 'heavy');
-    return trialConfig(search, workload, seed, { nodes, ...storm, ...chosen });
+    // A skewed clock excuses every stall of its trial.
+    const storms = stormSettings(search, chance('skew', 1 / 5) ? 'all' : 'unskewed');
+    return trialConfig(search, workload, seed, { nodes, ...storms, ...chosen });
   }
   const skippedShare = combination.isFirst ? 0 : oneOf('skipped share', [0, 0, 1 / 3, 1 / 2]);
   const skipped = workload.skippableCalls?.filter((f) => chance(`skip ${f}`, skippedShare)) ?? [];

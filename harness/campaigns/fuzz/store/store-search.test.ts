@@ -84,6 +84,6 @@ it('a store with syncsLater can be measured with a power loss', async () => {
     "export default { name: 'lazy', syncsLater: true, start: () => ['true'], read() {}, write() {} };",
   );
   const search = await storeSearch({ system, environment: 'sim', nemesis: ['power'] });
-  const { config } = firstTest({ ...search, nodeNames: ['n1', 'n2', 'n3'], roles: [] });
+  const { config } = firstTest({ ...search, campaignSeed: 1, nodeNames: ['n1', 'n2', 'n3'], roles: [] });
   expect((await planConfig(config)).plan.faults).toContain('power');
 });

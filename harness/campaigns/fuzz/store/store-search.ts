@@ -23,7 +23,7 @@ import {
 } from './search-space.ts';
 import { searchedFaults } from './searched-faults.ts';
 import { searchedWorkloads } from './searched-workloads.ts';
-import { stormSettings } from './storm-trial.ts';
+import { stormEntries } from './storm-trial.ts';
 
 /** Throws UsageError if no test of the store can be planned. */
 export async function storeSearch(options: SearchOptions): Promise<StoreSearch> {
@@ -74,7 +74,7 @@ async function plannedSearch(given: SearchOptions, onlySize?: number): Promise<S
   // Only some trials have storms, and those need the other faults.
   const { nemesis = [] } = options;
   if (found.faults.includes(stormFault)) {
-    const { nemesis: ofStorms = [] } = stormSettings(found);
+    const ofStorms = stormEntries(found);
     await planConfig({ ...drawTest(found, 1), nemesis: ofStorms.length > 0 ? ofStorms : nemesis });
   }
   const others = nemesis.map(faultOf).filter((fault) => fault !== stormFault);

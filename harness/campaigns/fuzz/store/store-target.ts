@@ -49,6 +49,7 @@ export async function storeTarget(
   }));
   const search = {
     ...(await withLargeValues(searched, example.system.maxValueBytes)),
+    campaignSeed: plan.firstSeed,
     nodeNames: example.summary.nodes,
     roles,
     hasFixedPrimary: example.system.hasFixedPrimary === true,

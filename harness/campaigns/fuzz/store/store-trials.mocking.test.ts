@@ -13,6 +13,7 @@ import { StoreTrials } from './store-trials.ts';
 vi.mock('./store-trial.ts', () => ({ runStoreTrial: vi.fn() }));
 
 const search: OpeningSearch = {
+  campaignSeed: 1,
   fixed: { environment: 'docker' },
   workloads: [{ name: 'register' }, { name: 'set' }],
   faults: ['partition', 'pause', 'kill', 'delay', 'slow-disk', 'duplicate', 'membership'],
@@ -67,7 +68,10 @@ it('storms strike with the other faults, and each impossible one is tried once',
   const { lines, ...rest } = await runWithout(impossible, tests);
   expect(rest).toEqual({ undecided: [], refused: impossible, omitted: impossible });
   expect(lines.map(({ opening }) => opening)).toEqual(tests.map(({ parts }) => parts));
-  expect(lines[0]).toMatchObject({ opening: ['storms'], faults: ['storm', 'partition', 'pause', 'kill'] });
+  expect(lines[0]).toMatchObject({
+    opening: ['storms'],
+    faults: ['storm', 'partition', 'pause', 'kill', 'membership'],
+  });
 });
 
 it('each seed gets a verdict, with its own workload', async () => {

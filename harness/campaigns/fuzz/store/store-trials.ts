@@ -30,9 +30,6 @@ interface Setup {
   readonly executor: TrialExecutor;
 }
 
-/** A bug seldom shows the first time that its situation arises. */
-const minTimesReached = 30;
-
 export class StoreTrials {
   search: OpeningSearch;
   readonly omissions: UncheckedItem[] = [];
@@ -40,8 +37,6 @@ export class StoreTrials {
   readonly #setup: Setup;
   /** The signatures of the crashes, invariants and assertions that an open-ended campaign has found. */
   readonly #found = new Set<string>();
-  /** How often trials have reached each of Raft's situations. */
-  readonly #reached = new Map<string, number>();
   /** The faults that were dropped because the environment cannot inject them. */
   readonly #impossible = new Set<string>();
   #hasServed = false;
@@ -64,16 +59,13 @@ export class StoreTrials {
   }
 
   planned(test: StoreTest): PlannedTrial {
-    const { config, parts, aimsAt, lengthMs = config.timeLimitMs } = test;
-    // A fixed range of seeds runs the same trials whatever they show.
-    const isOptional = aimsAt !== undefined && this.#setup.plan.lastSeed === Infinity;
-    const isRare = (name: string): boolean => (this.#reached.get(name) ?? 0) < minTimesReached;
+    const { config, parts, lengthMs = config.timeLimitMs } = test;
     return {
       seed: config.seed,
       features: featuresOf(config),
       faults: (config.nemesis ?? []).flatMap((entry) => [entry, faultOf(entry)]),
       ...defined({ opening: parts, lengthMs }),
-      isNeeded: () => this.#possibleTest(test) !== undefined && (!isOptional || aimsAt.some(isRare)),
+      isNeeded: () => this.#possibleTest(test) !== undefined,
       run: (control) => this.#runPossible(this.#possibleTest(test) ?? test, control),
     };
   }
@@ -118,9 +110,6 @@ export class StoreTrials {
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);
     const violations = plan.lastSeed === Infinity ? lines.flatMap((line) => line.violations ?? []) : [];
     for (const violation of violations) if (!isWrongResult(violation)) this.#found.add(violation.signature);
-    for (const { kind, name, evidence } of trial.line.checklist ?? [])
-      if (kind === 'situation')
-        this.#reached.set(name, (this.#reached.get(name) ?? 0) + (evidence?.count ?? 0));
     const named = <Result extends TrialResult>(result: Result): Result => ({
       ...result,
       line: namedLine(result.line),

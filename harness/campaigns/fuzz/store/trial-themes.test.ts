@@ -23,12 +23,12 @@ const outageLimits = (changes: Partial<StoreSearch>) =>
 
 describe('trials with a theme', () => {
   it('come right after the first trial', () => {
-    const [, outages, storms, retries] = trials({ backends: ['db'], storm: { syncsLater: false } }, 4);
+    const [, outages, , retries] = trials({ backends: ['db'] }, 4);
     expect(outages).toMatchObject({ nemesis: ['kill', 'pause', 'partition', 'reset'], maxOutageMs: 45_000 });
+    const [, , storms] = trials({ storm: { syncsLater: false } }, 3);
     expect(storms).toMatchObject({
-      nemesis: ['storm', 'partition', 'kill', 'pause', 'reset', 'delay'],
+      nemesis: ['storm', 'partition', 'reset', 'delay', 'kill', 'pause'],
       nemesisIntervalMs: 2_000,
-      timeLimitMs: 37_800,
     });
     expect(retries).toMatchObject({ nemesis: ['reset'] });
   });
@@ -87,7 +87,7 @@ describe('the timing flags of a campaign', () => {
     for (const trial of trials({ fixed })) expect(trial).toEqual({ ...trial, ...expected });
     for (const { timeLimitMs, warmUpMs = 0 } of [
       ...trials({ fixed }),
-      firstTest({ ...search, fixed, nodeNames: ['n1', 'n2', 'n3'], roles: [] }).config,
+      firstTest({ ...search, fixed, campaignSeed: 1, nodeNames: ['n1', 'n2', 'n3'], roles: [] }).config,
     ])
       expect(timeLimitMs).toBeGreaterThan(warmUpMs);
   });

@@ -8,7 +8,7 @@ import { isPacedByUser, nodeCount, type SearchedWorkload, type StoreSearch } fro
 
 /**
  * - `outages`: one fault at a time, which may outlast the store's timers.
- * - `storm`: faults strike right after rare steps, so that one leader change follows another.
+ * - `storm`: faults strike at rare events, so that one leader change follows another.
  * - `damage`: a minority loses data and leaders fail, so that a damaged node leads or completes a quorum.
  * - `membership`: nodes leave and rejoin, while others crash and are cut off.
  * - `retries`: connections between services break, and no other fault leaves calls undecided that could explain a duplicate.

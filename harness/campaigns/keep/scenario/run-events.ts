@@ -9,6 +9,7 @@ import {
   faultSpans,
   isStorm,
 } from '../../../../checkers/faults/fault-spans.ts';
+import type { Trigger } from '../../../../checkers/faults/trigger.ts';
 import type { Call } from '../../../../checkers/history/operation.ts';
 import { isJsonObject, type Json } from '../../../../checkers/json.ts';
 import { defined } from '../../../core/defined.ts';
@@ -36,6 +37,15 @@ export interface FaultEvent {
   /** A target such as `leader`, for a call that names no nodes. */
   readonly word?: string;
   readonly options?: Readonly<Record<string, Json>>;
+  /** The message that `hold` has caught. */
+  readonly held?: Trigger;
+}
+
+/** The faults and heals of the same time follow it at once. */
+export interface TriggerEvent {
+  readonly kind: 'trigger';
+  readonly atMs: number;
+  readonly trigger: Trigger;
 }
 
 export interface ElectionEvent {
@@ -54,7 +64,7 @@ export interface CallEvent {
   readonly isSetup: boolean;
 }
 
-export type RunEvent = FaultEvent | ElectionEvent | CallEvent;
+export type RunEvent = FaultEvent | TriggerEvent | ElectionEvent | CallEvent;
 
 /** The faults that began by `lastStartMs`, each with its heal, which comes at `endMs` at the latest. */
 export function faultEvents(run: TestRun, lastStartMs: number, endMs: number): readonly FaultEvent[] {
@@ -64,11 +74,21 @@ export function faultEvents(run: TestRun, lastStartMs: number, endMs: number): r
   return spans.flatMap((span) => [...injectionsOf(run, span), ...healsOf(run, span, endMs)]);
 }
 
+export function triggerEvents({ history, plan }: TestRun, lastMs: number): readonly TriggerEvent[] {
+  return faultSpans(history, plan.faults).flatMap(({ struckAt, outcome: { evidence } }) => {
+    const [{ trigger, held }, atMs] = [evidence, struckAt / nanosPerMs];
+    return trigger === undefined || held !== undefined || atMs > lastMs
+      ? []
+      : { kind: 'trigger', atMs, trigger };
+  });
+}
+
 function injectionsOf({ history }: TestRun, span: FaultSpan): readonly FaultEvent[] {
   const { fault, struckAt, startIndex, value, outcome } = span;
   const f = callBegunBy(history.f(startIndex)) ?? history.f(startIndex);
   const event = { kind: 'fault', atMs: struckAt / nanosPerMs, fault, f, nodes: [] } as const;
-  const { grudge, program, force } = outcome.evidence;
+  const { grudge, program, force, held } = outcome.evidence;
+  if (held !== undefined) return [{ ...event, nodes: [held.node], held }];
   if (fault === 'partition' && grudge !== undefined) return [{ ...event, grudge }];
   if (!hitsNodes(fault)) return [{ ...event, ...targetsOf(value) }];
   const amounts = appliedAmounts(outcome.evidence) as readonly { readonly targets: readonly string[] }[];

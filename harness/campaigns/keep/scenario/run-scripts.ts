@@ -6,7 +6,7 @@ import { failingDiskFaults } from '../../../facts/disk-faults.ts';
 import { type FocusedRun, mainViolation } from '../../runner/main-violation.ts';
 import { occurredAt } from '../../runner/run-violation.ts';
 import { acceptsAnyCalls } from '../../why/violation-scripts.ts';
-import { callEvents, electionEvents, faultEvents, type RunEvent } from './run-events.ts';
+import { callEvents, electionEvents, faultEvents, type RunEvent, triggerEvents } from './run-events.ts';
 import { canPrint } from './scenario-source.ts';
 import type { Script, Step } from './step.ts';
 import { type Pace, stepsOfEvents } from './steps-of-events.ts';
@@ -37,7 +37,7 @@ export function scriptsOfRun(run: FocusedRun): readonly Script[] {
   const { counterexample } = violation;
   const calls = counterexample && acceptsAnyCalls(plan) ? callEvents(run, counterexample) : [];
   const stepsOf = (events: readonly RunEvent[], pace: Pace): readonly Step[] =>
-    stepsOfEvents([...elections, ...events].toSorted(byTime), plan, pace);
+    stepsOfEvents([...elections, ...triggerEvents(run, atMs), ...events].toSorted(byTime), plan, pace);
   const withCalls = (pace: Pace, rounds: number): Script => ({
     steps: stepsOf([...faults, ...calls], pace),
     rounds,
@@ -57,7 +57,12 @@ export function scriptsOfRun(run: FocusedRun): readonly Script[] {
   ].filter((script) => script.steps.length <= maxSteps && canPrint(script));
 }
 
-/** A partition that replaces another one follows its heal. */
 function byTime(a: RunEvent, b: RunEvent): number {
-  return a.atMs - b.atMs || Number(b.kind === 'heal') - Number(a.kind === 'heal');
+  return a.atMs - b.atMs || rankOf(a) - rankOf(b);
+}
+
+/** A partition that replaces another one follows its heal. */
+function rankOf(event: RunEvent): number {
+  if (event.kind === 'trigger') return 0;
+  return event.kind === 'heal' && event.fault === 'partition' ? 1 : 2;
 }

@@ -62,6 +62,10 @@ function expressionOf(argument: Argument): string {
     return argument.except.length === 0 ? 'nodes' : `nodes.filter(${isNoneOf(argument.except)})`;
   if ('grudge' in argument)
     return `{ ${argument.grudge.map(([node, senders]) => `[${node}]: ${listOf(senders)}`).join(', ')} }`;
+  if ('wait' in argument) {
+    const { to, timeoutMs } = argument.wait;
+    return `{ ${to === undefined ? '' : `to: ${to}, `}timeoutMs: ${timeoutMs} }`;
+  }
   return 'isKey' in argument ? 'key' : JSON.stringify(argument.json);
 }
 
@@ -93,6 +97,7 @@ function namesIn(argument: Argument): readonly string[] {
   if ('node' in argument) return [argument.node];
   if ('nodes' in argument) return argument.nodes;
   if ('except' in argument) return argument.except;
+  if ('wait' in argument) return argument.wait.to === undefined ? [] : [argument.wait.to];
   return 'grudge' in argument ? argument.grudge.flat(2) : [];
 }
 

@@ -12,6 +12,8 @@ export type Argument =
   | { readonly grudge: readonly (readonly [string, readonly string[]])[] }
   /** The scenario's key, which is new in each round. */
   | { readonly isKey: true }
+  /** The options of a trigger. `to` is a node. */
+  | { readonly wait: { readonly to?: string; readonly timeoutMs: number } }
   | { readonly json: Json };
 
 export type Step =
@@ -22,7 +24,7 @@ export type Step =
   /** Names the node at this position. */
   | { readonly kind: 'fixed node'; readonly name: string; readonly index: number }
   | { readonly kind: 'sleep'; readonly ms: number }
-  /** A fault, a heal or a client's call. One that overlaps the next steps is awaited at the end of the round. */
+  /** A trigger, a fault, a heal or a client's call. One that overlaps the next steps is awaited at the end of the round. */
   | {
       readonly kind: 'verb';
       readonly verb: string;

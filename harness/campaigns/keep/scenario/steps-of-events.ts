@@ -1,11 +1,13 @@
 // Turns the events of a run into steps. A step waits only for what a correct store must do: elect a leader, and acknowledge a call,
-// while a majority serves. Every other pause is a sleep.
+// while a majority serves. A trigger has a timeout, and every other pause is a sleep.
 
+import type { Trigger } from '../../../../checkers/faults/trigger.ts';
 import type { Json } from '../../../../checkers/json.ts';
+import { maxTriggerWaitMs } from '../../../scenario/listed-steps.ts';
 import { verbOf } from '../../../scenario/verb-names.ts';
 import { afterEvent, type Cluster, drops, servingMajority } from './active-faults.ts';
 import { NodeNames } from './node-names.ts';
-import type { CallEvent, ElectionEvent, FaultEvent, Grudge, RunEvent } from './run-events.ts';
+import type { CallEvent, ElectionEvent, FaultEvent, Grudge, RunEvent, TriggerEvent } from './run-events.ts';
 import type { Argument, Step } from './step.ts';
 
 export interface Pace {
@@ -26,6 +28,7 @@ export function stepsOfEvents(events: readonly RunEvent[], cluster: Cluster, pac
   const writer = new StepWriter(cluster, hasLeaders, pace, events[first]?.atMs ?? 0);
   for (const [index, event] of relevant.entries()) {
     if (event.kind === 'election') writer.addElection(event);
+    else if (event.kind === 'trigger') writer.addTrigger(event);
     else if (event.kind !== 'call') writer.addFault(event);
     else writer.addCall(event, relevant.slice(index + 1).find(({ kind }) => kind !== 'election')?.atMs);
   }
@@ -60,9 +63,28 @@ class StepWriter {
     this.#names.elect(node, majority);
   }
 
+  /** A sleep before it could miss the event. */
+  addTrigger({ atMs, trigger: { when, node, event, to } }: TriggerEvent): void {
+    const options = { timeoutMs: maxTriggerWaitMs, ...(to !== undefined && { to: this.#names.nameOf(to) }) };
+    this.#addVerb(when, [{ node: this.#names.nameOf(node) }, { json: event }, { wait: options }]);
+    this.#nowMs = atMs;
+  }
+
+  #addHold({ node, event, to }: Trigger): void {
+    const receivers = to === undefined ? { except: [] } : { node: this.#names.nameOf(to) };
+    this.#addVerb('hold', [
+      { node: this.#names.nameOf(node) },
+      receivers,
+      { json: event },
+      { wait: { timeoutMs: maxTriggerWaitMs } },
+    ]);
+  }
+
   addFault(event: FaultEvent): void {
-    this.#sleepUntil(event.atMs);
-    if (event.grudge !== undefined) this.#addPartition(event.grudge);
+    if (event.held === undefined) this.#sleepUntil(event.atMs);
+    else this.#nowMs = event.atMs;
+    if (event.held !== undefined) this.#addHold(event.held);
+    else if (event.grudge !== undefined) this.#addPartition(event.grudge);
     else if (event.fault === 'partition' && event.kind === 'heal') this.#addVerb('heal', []);
     else this.#addVerb(verbOf(event.f), this.#faultArguments(event));
     this.#active = afterEvent(this.#active, event);

@@ -2,6 +2,7 @@
 
 import { rolesOf } from '../../../core/system-roles.ts';
 import type { Timer } from '../../../core/time/clock.ts';
+import { stormPollMs } from '../../../facts/storm-conditions.ts';
 import { nodeNames } from '../../../nemesis/fault-context.ts';
 import { findLeaders } from '../../../nemesis/leaders/find-leaders.ts';
 import { mayHaveLeader } from '../../../nemesis/leaders/may-have-leader.ts';
@@ -26,6 +27,8 @@ export function observeLeaders({ environment, time, state }: RunningTest, timer:
         nodes: environment.nodes.filter(({ name }) => watched.some(({ nodes }) => nodes.includes(name))),
         clock,
         timer,
+        mayPoll: (node) => context.triggers.mayPoll(node),
+        minPollMs: () => stormPollMs(context.storm.conditions),
         wallMs: () => time.wallMs(),
         write: leaderLines(path, (reason) => state.observer.note?.(reason)),
         watchClaims: environment.watchClaims,

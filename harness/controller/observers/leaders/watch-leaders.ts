@@ -18,6 +18,8 @@ interface WatchOptions {
   /** The history's clock. */
   readonly clock: Clock;
   readonly timer: Timer;
+  readonly mayPoll?: (node: string) => boolean;
+  readonly minPollMs?: () => number;
   readonly wallMs: () => number;
   readonly write: (line: LeaderLine) => void;
   /**
@@ -28,7 +30,7 @@ interface WatchOptions {
 
 /** Starts at once. Nodes are asked independently of each other. `stop` resolves when no request is left, and never rejects. */
 export function watchLeaders(options: WatchOptions): { stop(): Promise<void> } {
-  const { find, nodes, clock, timer, wallMs, write, watchClaims } = options;
+  const { find, nodes, clock, timer, mayPoll, minPollMs, wallMs, write, watchClaims } = options;
   const end = new AbortController();
   // One listener for each node is expected.
   setMaxListeners(0, end.signal);
@@ -45,13 +47,13 @@ export function watchLeaders(options: WatchOptions): { stop(): Promise<void> } {
 
   async function watch(node: Node): Promise<void> {
     let known: number | undefined;
-    while (!end.signal.aborted) {
+    for (; !end.signal.aborted; await timer.sleep(Math.max(leaderPollMs, minPollMs?.() ?? 0), end.signal)) {
+      if (mayPoll?.(node.name) === false) continue;
       const { claims = [], basis } = (await ask(node)) ?? {};
       const term = claims[0]?.term;
       if (end.signal.aborted) return;
       if (term !== known) tellClaim(node.name, term, isInferredBasis(basis));
       known = term;
-      await timer.sleep(leaderPollMs, end.signal);
     }
   }
 

@@ -1,16 +1,16 @@
 // Collects Raft's messages while a run lasts, lets faults wait for one, and records them in raft.jsonl.gz.
 
 import type { Op } from '../../../../checkers/history/operation.ts';
-import type { RaftRecording } from '../../../../checkers/raft/events.ts';
+import type { RaftEvent, RaftRecording, Transfer } from '../../../../checkers/raft/events.ts';
 import type { NodeName } from '../../../core/environment.ts';
 import { errorText } from '../../../core/error-text.ts';
 import type { LeaderClaim } from '../../../core/system.ts';
-import { elapsedMs, nanosPerMs } from '../../../core/time/clock.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { RunTime } from '../../../core/time/run-time.ts';
 import type { TrafficTap } from '../../../core/traffic-tap.ts';
 import { isHeldToRaft, type RaftClaim, type RaftRole, raftRoles } from '../../../facts/raft-roles.ts';
 import type { RecordedFacts } from '../../../facts/recorded-facts.ts';
-import { type AwaitMessage, awaitIntervalMs, type RaftMessages } from '../../../nemesis/raft-messages.ts';
+import type { RaftMessages } from '../../../nemesis/raft-messages.ts';
 import { followLogs } from '../../../run-directory/raft/packing/merge-logs.ts';
 import { writeRaftRecording } from '../../../run-directory/raft/recording-file.ts';
 import type { Project } from '../../../traffic/protocol.ts';
@@ -38,6 +38,7 @@ export class RaftWatch implements Observer, RaftMessages {
   readonly #tap: TrafficTap | undefined;
   readonly #network: NetworkSource | undefined;
   readonly #files: FileSource | undefined;
+  readonly #followers = new Map<MessageSource, () => RaftEvent | undefined>();
   /** Where the history begins on the environment's clock. */
   #origin: number | undefined;
   #nextReadAt = 0;
@@ -81,28 +82,29 @@ export class RaftWatch implements Observer, RaftMessages {
   }
 
   get isLive(): boolean {
-    const source = this.#source();
-    if (source === undefined || source.cutOffReason !== undefined || this.#hasFailed) return false;
-    if (source === this.#files) return true;
+    const source = this.findSource();
+    if (source !== 'network') return source === 'files';
     // Only a declaration lets a newly readable protocol change the faults, so that saved findings repeat.
     const { declaresRaft, isKnownRaft } = this.#claim;
     const mayAim = declaresRaft ?? (!isKnownRaft && this.#network?.hasJsonRequests === true);
     return mayAim && this.#tap?.isImmediate === true;
   }
 
-  follow(signal: AbortSignal): AwaitMessage {
-    this.#read();
-    const next = followLogs(this.#source()?.logs ?? []);
-    return async (isWanted, timeoutMs) => {
-      const startedAt = this.#time.now();
-      while (!signal.aborted && elapsedMs(this.#time, startedAt) < timeoutMs) {
-        this.#read();
-        for (let event = next(); event !== undefined; event = next())
-          if (event.kind === 'send' && isWanted(event)) return event;
-        await this.#time.sleep(awaitIntervalMs, signal);
-      }
-      return undefined;
-    };
+  findSource(): RaftRecording['source'] | undefined {
+    const source = this.#source();
+    return source?.cutOffReason === undefined && !this.#hasFailed ? source?.name : undefined;
+  }
+
+  takeSent(): readonly Transfer[] {
+    const source = this.#source();
+    if (source === undefined) return [];
+    // Looking for files at every message would cost more than the messages do.
+    if (source === this.#network) this.#readNetwork();
+    else this.#read();
+    const next = this.#followers.getOrInsertComputed(source, ({ logs }) => followLogs(logs));
+    const sent: Transfer[] = [];
+    for (let event = next(); event !== undefined; event = next()) if (event.kind === 'send') sent.push(event);
+    return sent;
   }
 
   leadersAmong(nodes: readonly NodeName[]): readonly LeaderClaim[] | undefined {
@@ -206,6 +208,10 @@ export class RaftWatch implements Observer, RaftMessages {
       return this.#fail(error);
     }
     if (this.#files?.hasMessages) return this.#network?.stop('the nodes write their messages down');
+    this.#readNetwork();
+  }
+
+  #readNetwork(): void {
     try {
       this.#network?.read();
     } catch (error) {

@@ -18,7 +18,7 @@ export function observeStatus({ plan, environment, state }: RunningTest, timer: 
   let sampler: StatusSampler | undefined;
   return {
     sampler: () => sampler,
-    beforeOperations({ clock }) {
+    beforeOperations({ clock, context }) {
       if (status === undefined || path === undefined) return;
       const report = (error: Error): void => state.problem('status', error);
       sampler = sampleStatus({
@@ -26,6 +26,7 @@ export function observeStatus({ plan, environment, state }: RunningTest, timer: 
         nodes: environment.nodes.filter(({ name }) => systemOfNode(plan.system, name).status !== undefined),
         clock,
         timer,
+        mayPoll: (node) => context.triggers.mayPoll(node),
         write: statusWriter(path, report),
         onAdapterError(error) {
           report(error);

@@ -46,15 +46,15 @@ it('samples every second, more often after a fault, and once at the end', async 
   expect(lines.map(({ time }) => time)).toEqual([0, 1000, 1500, 1540, 1640, 1890, 2515, 3515, 3600]);
 });
 
-it('samples once in each election time during a storm, however often it strikes', async () => {
+it('samples once in three election times during a storm, however often it strikes', async () => {
   const { sampler, lines } = sampling(async () => epoch);
   const call = { index: 0, time: 0, process: 'nemesis' } as const;
-  sampler.observe({ ...call, type: 'invoke', f: 'start-storm', value: { electionMs: 300, clients: 'idle' } });
+  sampler.observe({ ...call, type: 'invoke', f: 'start-storm', value: { electionMs: 500, clients: 'idle' } });
   await vi.advanceTimersByTimeAsync(1100);
   sampler.observe({ ...call, type: 'info', f: 'kill' });
-  await vi.advanceTimersByTimeAsync(600);
+  await vi.advanceTimersByTimeAsync(1600);
   await sampler.stop();
-  expect(lines.map(({ time }) => time)).toEqual([0, 1000, 1300, 1600, 1700]);
+  expect(lines.map(({ time }) => time)).toEqual([0, 1000, 2500, 2700]);
 });
 
 it('records only the first error of a node, and keeps asking', async () => {

@@ -1,5 +1,5 @@
 // Samples the status of all nodes during a run: once a second, and more often after each fault and each heal. A storm has too many
-// of those, so it gets a sample in each election time, and more only after all links have healed.
+// of those, so it gets more only at its end.
 
 import type { Op } from '../../../../checkers/history/operation.ts';
 import type { Node } from '../../../core/environment.ts';
@@ -8,7 +8,7 @@ import { UsageError } from '../../../core/errors.ts';
 import type { System } from '../../../core/system.ts';
 import { type Clock, type Timer, withTimeout } from '../../../core/time/clock.ts';
 import type { StatusLine, StatusSample } from '../../../facts/status-lines.ts';
-import { type Conditions, conditionsAfter } from '../../../facts/storm-conditions.ts';
+import { type Conditions, conditionsAfter, stormPollMs } from '../../../facts/storm-conditions.ts';
 
 const minIntervalMs = 40;
 const maxIntervalMs = 1_000;
@@ -20,6 +20,7 @@ interface SamplerOptions {
   /** The clock of the history. */
   readonly clock: Clock;
   readonly timer: Timer;
+  readonly mayPoll?: (node: string) => boolean;
   readonly write: (line: StatusLine) => void;
   /** Called once if the adapter returns something that is not a status. */
   readonly onAdapterError: (error: UsageError) => void;
@@ -41,6 +42,7 @@ export function sampleStatus({
   nodes,
   clock,
   timer,
+  mayPoll,
   write,
   onAdapterError,
 }: SamplerOptions): StatusSampler {
@@ -73,7 +75,7 @@ export function sampleStatus({
   /** All nodes at the same moment, so that their hashes are often comparable. */
   function sampleAll(): void {
     for (const node of nodes) {
-      if (isBroken || inFlight.has(node)) continue;
+      if (isBroken || inFlight.has(node) || mayPoll?.(node.name) === false) continue;
       inFlight.set(
         node,
         sample(node).finally(() => inFlight.delete(node)),
@@ -84,7 +86,7 @@ export function sampleStatus({
   async function loop(): Promise<void> {
     for (;;) {
       sampleAll();
-      const waitMs = Math.max(minIntervalMs, Math.min(intervalMs, storm?.electionMs ?? Infinity));
+      const waitMs = Math.max(intervalMs, stormPollMs(storm));
       intervalMs = Math.min(maxIntervalMs, 2.5 * intervalMs);
       wake = new AbortController();
       await timer.sleep(waitMs, wake.signal);
@@ -104,7 +106,7 @@ export function sampleStatus({
     observe(op) {
       const { process, type, f } = op;
       storm = conditionsAfter(storm, op);
-      if (storm !== undefined && f !== 'stop-partition') return;
+      if (storm !== undefined) return;
       if (process !== 'nemesis' || type === 'invoke' || f === 'phase') return;
       intervalMs = minIntervalMs;
       wake.abort('fault');

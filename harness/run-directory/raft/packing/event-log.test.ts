@@ -49,10 +49,10 @@ test('logs are merged by time, without the events that are added later', () => {
   expect([...merged]).toEqual([start('a', 1), start('b', 1), start('b', 2), start('a', 3)]);
 });
 
-test('following a log yields only its new events', () => {
+test('following a log yields each event once, also those that are added later', () => {
   const log = logOf([start('a', 1)]);
   const next = followLogs([log]);
-  expect(next()).toBeUndefined();
+  expect([next(), next()]).toEqual([start('a', 1), undefined]);
   log.add(start('a', 2));
   expect([next(), next()]).toEqual([start('a', 2), undefined]);
 });

@@ -20,9 +20,9 @@ export function mergeLogs(logs: readonly EventLog[], origin = 0): Iterable<RaftE
   };
 }
 
-/** Returns a function that takes the next of the events that are added from now on, if there is one. */
+/** Returns a function that takes the next event, if there is one by then. */
 export function followLogs(logs: readonly EventLog[]): () => RaftEvent | undefined {
-  const cursors = logs.map((log) => ({ log, index: log.length, end: Infinity }));
+  const cursors = logs.map((log) => ({ log, index: 0, end: Infinity }));
   return () => advance(cursors, 0);
 }
 

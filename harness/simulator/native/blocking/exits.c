@@ -104,6 +104,7 @@ void killProcess(Process *process) {
 }
 
 void killMachine(Machine *machine) {
+  machine->killedAt = now();
   for (int i = 0; i < processCount; i++)
     if (processes[i]->machine == machine) killProcess(processes[i]);
 }

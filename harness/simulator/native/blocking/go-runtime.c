@@ -6,6 +6,7 @@
 #include <sys/syscall.h>
 
 #include "blocking/parking.h"
+#include "cluster/moments.h"
 #include "tracing/tracee.h"
 
 #define PAUSE (20 * MICROSECONDS)
@@ -20,9 +21,9 @@ static bool waitsWithProcessor(const Thread *thread) {
   return call != SYS_futex || args.operation != FUTEX_WAIT_PRIVATE;
 }
 
-/** Go handles SIGURG, which it uses to preempt goroutines. */
+/** Go handles SIGURG, which it uses to preempt goroutines. So does the controller, to hear of moments. */
 static bool isGo(const Thread *thread) {
-  return (thread->process->handled >> (SIGURG - 1) & 1) != 0;
+  return (thread->process->handled >> (SIGURG - 1) & 1) != 0 && !isMomentListener(thread->process);
 }
 
 static void restIsOver(Thread *monitor) {

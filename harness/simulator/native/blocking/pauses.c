@@ -45,8 +45,7 @@ void setFrozen(Machine *machine, bool isFrozen) {
     if (processes[i]->machine == machine) resume(processes[i]);
 }
 
-/** False if any of its processes is running, since the data may be for that process. */
-static bool isPaused(const Machine *machine) {
+bool isPaused(const Machine *machine) {
   bool hasProgram = false;
   for (int i = 0; i < processCount; i++) {
     const Process *process = processes[i];

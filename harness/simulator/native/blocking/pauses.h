@@ -7,6 +7,8 @@
 /** SIGSTOP and SIGCONT. */
 void setStopped(Process *process, bool isStopped);
 void setFrozen(Machine *machine, bool isFrozen);
+/** False if any of its processes is running. */
+bool isPaused(const Machine *machine);
 /** How long to postpone a delivery; 0 means deliver now. */
 u64 delayForPause(const Machine *from, Machine *to);
 

@@ -33,6 +33,7 @@ typedef struct Machine {
   struct Disk *disk; // NULL: it never loses power
   bool isOff;
   unsigned reboots;
+  u64 killedAt;
 } Machine;
 
 extern Machine machines[MAX_MACHINES];

@@ -20,7 +20,8 @@ typedef struct {
 } CommandType;
 
 /** Each ends with an entry without a name. */
-extern const CommandType setupCommands[], networkCommands[], processCommands[], diskCommands[], clockCommands[];
+extern const CommandType setupCommands[], networkCommands[], momentCommands[], processCommands[], diskCommands[],
+    clockCommands[];
 
 /** Parses the whole word as a number. */
 bool readNumber(const char *word, double *number);

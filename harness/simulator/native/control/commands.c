@@ -7,7 +7,8 @@
 #include "cluster/triggers.h"
 #include "control/command.h"
 
-static const CommandType *const groups[] = {setupCommands, networkCommands, processCommands, diskCommands, clockCommands};
+static const CommandType *const groups[] = {setupCommands, networkCommands, momentCommands,
+                                            processCommands, diskCommands,    clockCommands};
 
 /** Parses `at N EVENT COUNT: COMMAND`. */
 static int addTriggerCommand(const char *text) {
@@ -25,9 +26,9 @@ static int addTriggerCommand(const char *text) {
  * project's names change with its directory.
  */
 static bool isUnobservable(const char *text) {
-  static const char *const queries[] = {"traffic", "processes ", "losses ", "counters ", "random", "caught-reply", "timeouts",
+  static const char *const queries[] = {"traffic", "processes ", "losses ", "counters ", "random", "timeouts",
                                         "spared ", "log ", "holds", "listeners ", "start-run", "finish-run", "call-count", "tap",
-                                        "steps-", "hostname ", "hide-names "};
+                                        "moments", "hostname ", "hide-names "};
   for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
     if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
   return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;
@@ -43,12 +44,6 @@ int executeCommand(const char *text, char *answer, int size) {
   for (char *word; (word = strtok(NULL, " ")) != NULL; command.words[command.count++] = word)
     if (command.count == MAX_WORDS) return INVALID;
   if (name == NULL) return INVALID;
-  if (strcmp(name, "kill-at-reply") == 0 && command.count == 1) {
-    char kill[64];
-    Machine *machine;
-    snprintf(kill, sizeof kill, "kill %s", command.words[0]);
-    return readMachine(command.words[0], &machine) && addTrigger(machine, "replies", 1, executeCommand, kill) ? DONE : INVALID;
-  }
   for (size_t i = 0; i < sizeof groups / sizeof *groups; i++)
     for (const CommandType *type = groups[i]; type->name != NULL; type++)
       if (strcmp(name, type->name) == 0) return type->execute(&command);

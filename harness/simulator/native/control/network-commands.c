@@ -5,8 +5,6 @@
 
 #include "control/command.h"
 #include "network/addresses.h"
-#include "network/replies.h"
-#include "network/steps.h"
 #include "network/tap.h"
 #include "network/tcp.h"
 
@@ -62,61 +60,6 @@ static int heal(Command *command) {
   clearRules();
   releaseMessages();
   return DONE;
-}
-
-/** `catch-replies A>B…` replaces the links on which replies are caught. */
-static int catchCommand(Command *command) {
-  stopCatchingReplies();
-  for (int i = 0; i < command->count; i++) {
-    Machine *from, *to;
-    if (!readLink(command->words[i], &from, &to)) return INVALID;
-    catchReplies(from, to);
-  }
-  return DONE;
-}
-
-static int caughtReply(Command *command) {
-  Text text = {command->answer, command->size, 0};
-  describeCaughtReply(&text);
-  return text.length;
-}
-
-/** `steps-watch PID QUIET_MS NODE…`. */
-static int stepsWatch(Command *command) {
-  double pid, quietMs;
-  u64 watched = 0;
-  if (command->count < 3 || !readNumber(command->words[0], &pid) || !readNumber(command->words[1], &quietMs)) return INVALID;
-  Process *listener = processOf((pid_t)pid);
-  if (listener == NULL || !isControllerMachine(listener->machine) || quietMs < 0) return INVALID;
-  for (int i = 2; i < command->count; i++) {
-    Machine *machine;
-    if (!readMachine(command->words[i], &machine)) return INVALID;
-    watched |= 1ull << machine->number;
-  }
-  watchSteps(watched, (u64)(quietMs * MILLISECONDS), listener);
-  return DONE;
-}
-
-/** `steps-alarm DELAY_MS`. */
-static int stepsAlarm(Command *command) {
-  double delayMs;
-  if (command->count != 1 || !readNumber(command->words[0], &delayMs) || delayMs < 0) return INVALID;
-  setStepAlarm((u64)(delayMs * MILLISECONDS));
-  return DONE;
-}
-
-/** `steps-disk-alarm NODE`. */
-static int stepsDiskAlarm(Command *command) {
-  Machine *machine;
-  if (command->count != 1 || !readMachine(command->words[0], &machine)) return INVALID;
-  setDiskAlarm(machine);
-  return DONE;
-}
-
-static int stepsCaught(Command *command) {
-  Text text = {command->answer, command->size, 0};
-  describeAlarmStep(&text);
-  return text.length;
 }
 
 /** `tap BYTES`; see `setTapLimit`. */
@@ -187,12 +130,6 @@ const CommandType networkCommands[] = {
     {"limit", limit},
     {"loss", loss},
     {"heal", heal},
-    {"catch-replies", catchCommand},
-    {"caught-reply", caughtReply},
-    {"steps-watch", stepsWatch},
-    {"steps-alarm", stepsAlarm},
-    {"steps-disk-alarm", stepsDiskAlarm},
-    {"steps-caught", stepsCaught},
     {"tap", tap},
     {"tap-listener", tapListener},
     {"tapped", tapped},

@@ -31,7 +31,7 @@ typedef struct {
 
 static PER_RUN struct {
   u64 total, ofMostFrequent;
-  u64 recentSites; // a set of hashes, one bit for each
+  u64 recentSites, lastSite; // sets of hashes, one bit for each
 } callCounts[MAX_MACHINES];
 static PER_RUN Table countsBySite;
 
@@ -112,6 +112,7 @@ static bool countCall(const Machine *machine, const DiskCall *call) {
   u64 *count = ensureRecord(&countsBySite, (u64)machine->number, site, sizeof *count);
   u64 *max = &callCounts[machine->number].ofMostFrequent;
   callCounts[machine->number].total++;
+  callCounts[machine->number].lastSite = 1ull << site % 64;
   callCounts[machine->number].recentSites |= 1ull << site % 64;
   if (++*count > *max) *max = *count;
   return *count == 1 || *count * RARITY <= *max;
@@ -142,9 +143,11 @@ u64 diskCallCount(const Machine *machine) {
   return callCounts[machine->number].total;
 }
 
-u64 takeDiskSites(const Machine *machine) {
+Moment momentOnDisk(MomentKind kind, const Machine *machine) {
   u64 *recent = &callCounts[machine->number].recentSites;
-  const u64 taken = *recent;
-  *recent = 0;
-  return taken;
+  Moment moment = {.kind = kind, .from = machine, .to = machine, .diskSites = *recent};
+  if (kind == SYNC_BEGINS || kind == SYNC_ENDS) moment.diskSites = callCounts[machine->number].lastSite;
+  moment.isUnsynced = machine->disk != NULL && isMomentWatched(kind, machine) && hasUnsyncedChanges(machine->disk);
+  if (kind == MESSAGE_LEAVES) *recent = 0;
+  return moment;
 }

@@ -2,6 +2,7 @@
 #ifndef DISK_DISK_CALLS_H
 #define DISK_DISK_CALLS_H
 
+#include "cluster/moments.h"
 #include "cluster/thread.h"
 
 typedef enum { NO_DISK_CALL, WRITE, SYNC, TRUNCATE, ALLOCATE, CREATE, MAKE_DIRECTORY, RENAME, REMOVE, SUBMIT } DiskCallKind;
@@ -10,7 +11,7 @@ typedef enum { NO_DISK_CALL, WRITE, SYNC, TRUNCATE, ALLOCATE, CREATE, MAKE_DIREC
 bool interceptDiskCall(Thread *thread);
 /** How many calls the machine's processes have made that change its disk. */
 u64 diskCallCount(const Machine *machine);
-/** Identifies which calls the machine has made on which files, since this was last called for it. */
-u64 takeDiskSites(const Machine *machine);
+/** A moment of this machine, with the state of its disk. After a message, the disk sites begin anew. */
+Moment momentOnDisk(MomentKind kind, const Machine *machine);
 
 #endif

@@ -9,6 +9,7 @@
 
 #include "blocking/parking.h"
 #include "cluster/triggers.h"
+#include "disk/disk-calls.h"
 #include "disk/disk-faults.h"
 #include "disk/failed-writeback.h"
 #include "disk/names.h"
@@ -83,6 +84,7 @@ static void finishSync(Thread *thread) {
   // Pages that found no space stay dirty.
   if (disk != NULL && error != ENOSPC) completeSync(disk, thread->sync);
   thread->state = RUNNABLE;
+  noteMoment(momentOnDisk(SYNC_ENDS, thread->process->machine));
 }
 
 static bool isInSync(const Thread *thread, const Machine *machine) {
@@ -126,6 +128,7 @@ static void waitForSync(Thread *thread, Sync sync) {
   if (thread->sync == NULL) thread->sync = allocate(sizeof sync);
   *thread->sync = sync;
   noticeEvent(machine, SYNCS);
+  noteMoment(momentOnDisk(SYNC_BEGINS, machine));
   park(thread, ON_DISK, now() + drawSyncTime(thread, sync.isWholeDisk || sync.targetCount > 0), finishSync);
 }
 

@@ -3,6 +3,7 @@
 #ifndef NETWORK_CONNECTION_H
 #define NETWORK_CONNECTION_H
 
+#include "network/fates.h"
 #include "network/links.h"
 #include "network/socket.h"
 
@@ -11,9 +12,9 @@ enum { CLIENT, SERVER, SIDES };
 typedef enum { SYN, SYN_ACK, REFUSAL, BYTES, FIN, RESET } MessageKind;
 
 typedef struct Message {
+  Fate fate;
   MessageKind kind;
   struct End *receiver;
-  u64 sentAt;
   size_t size, delivered;
   bool hasArrived, wasHeld;
   struct Message *later;    // the next one for this receiver

@@ -36,7 +36,7 @@ static void checkBy(End *end, u64 at) {
 static u64 unacknowledgedSince(const End *end) {
   if (end->ackLostSince != 0) return end->ackLostSince;
   for (const Message *message = end->peer->first; message != NULL; message = message->later)
-    if (!message->hasArrived) return message->sentAt > end->lastAckedAt ? message->sentAt : end->lastAckedAt;
+    if (!message->hasArrived) return message->fate.sentAt > end->lastAckedAt ? message->fate.sentAt : end->lastAckedAt;
   return FOREVER;
 }
 

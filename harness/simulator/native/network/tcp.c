@@ -14,8 +14,6 @@
 #include "disk/disk.h"
 #include "disk/sync-calls.h"
 #include "network/connection.h"
-#include "network/replies.h"
-#include "network/steps.h"
 #include "network/tap.h"
 #include "support/fail.h"
 #include "support/per-run.h"
@@ -128,14 +126,17 @@ void closeProxy(End *end) {
   tapTraffic(STREAM_CLOSED, end->peer->machine, end->machine, 0, (unsigned)numberOf(end->peer), NULL, 0);
 }
 
-static void enqueue(u64 arrival, End *receiver, MessageKind kind, const void *bytes, size_t size) {
+static Message *enqueue(u64 arrival, End *receiver, MessageKind kind, const void *bytes, size_t size) {
   Message *message = allocate(sizeof *message + size);
-  *message = (Message){.kind = kind, .receiver = receiver, .sentAt = now(), .size = size};
+  const Fate fate = {.arrive = arrive, .from = receiver->peer->machine, .to = receiver->machine, .sentAt = now()};
+  *message = (Message){.fate = fate, .kind = kind, .receiver = receiver, .size = size};
+  if (receiver->last != NULL) message->fate.earlier = &receiver->last->fate;
   if (size > 0) memcpy(message->bytes, bytes, size);
   *(receiver->last == NULL ? &receiver->first : &receiver->last->later) = message;
   receiver->last = message;
   receiver->queued += size;
   scheduleEvent(arrival, arrive, message, 0);
+  return message;
 }
 
 void sendControlAt(u64 arrival, End *receiver, MessageKind kind) {
@@ -203,7 +204,6 @@ static bool deliverBytes(End *end, Message *message) {
   }
   if (size > 0) {
     tapTraffic(BYTES_DELIVERED, end->peer->machine, end->machine, 0, (unsigned)numberOf(end->peer), NULL, (size_t)size);
-    noteReceipt(end->peer->machine, end->machine, (size_t)size);
     message->delivered += (size_t)size;
     end->peer->stalledSince = 0;
     end->hasUnansweredData = true;
@@ -248,7 +248,10 @@ static void deliver(End *end) {
       break;
     }
     end->first = message->later;
-    if (end->first == NULL) end->last = NULL;
+    if (end->first == NULL)
+      end->last = NULL;
+    else
+      end->first->fate.earlier = NULL;
     end->queued -= message->size;
     free(message);
   }
@@ -281,7 +284,7 @@ static void recordArrival(const Message *message) {
     sender->lastHeardAt = sender->lastAckedAt = now();
     sender->unansweredProbes = 0;
   } else if (sender->ackLostSince == 0) {
-    sender->ackLostSince = message->sentAt;
+    sender->ackLostSince = message->fate.sentAt;
     expectAck(sender, true);
   }
 }
@@ -292,7 +295,11 @@ static void arrive(void *subject, u64 detail) {
   const End *sender = receiver->peer;
   const Machine *from = sender->machine, *to = receiver->machine;
   (void)detail;
-  if (sender->isGone && message->kind != RESET) { // data on the wire arrives, but nothing is retransmitted
+  if (isPutOff(&message->fate)) return;
+  if (isLostInCrash(&message->fate)) message->kind = RESET;
+  if (message->fate.isThrough && !message->wasHeld && !to->isOff) {
+    message->hasArrived = true;
+  } else if (sender->isGone && message->kind != RESET) { // data on the wire arrives, but nothing is retransmitted
     if (message->wasHeld || to->isOff || linkBetween(from, to)->rule.drops)
       receiver->hasGap = true;
     else
@@ -384,13 +391,14 @@ static void collectFrom(End *end) {
       sendControl(end->peer, FIN);
   } else {
     noteTraffic(from, to, (size_t)size);
-    noteStep(from, to, (size_t)size);
     trace("connection %d: %s sends %zd bytes %016llx", number, from->name, size,
           (unsigned long long)hashOf(bytes, (size_t)size));
     traceText(bytes, (size_t)size);
     const int port = end->connection->ends[SERVER].address.port;
     tapTraffic(BYTES_SENT, from, to, port, (unsigned)numberOf(end), bytes, (size_t)size);
-    enqueue(arrivalInStream(from, to, (size_t)size) + delayIfCaught(end), end->peer, BYTES, bytes, (size_t)size);
+    Message *message = enqueue(arrivalInStream(from, to, (size_t)size), end->peer, BYTES, bytes, (size_t)size);
+    noteMessage(from, to, &message->fate, (size_t)size, end->hasUnansweredData && end == &end->connection->ends[SERVER]);
+    end->hasUnansweredData = false;
     expectAck(end, false);
     noticeSend(from, to);
   }

@@ -12,9 +12,9 @@
 #include "cluster/trace.h"
 #include "network/control-messages.h"
 #include "network/dns.h"
+#include "network/fates.h"
 #include "network/interface-calls.h"
 #include "network/links.h"
-#include "network/steps.h"
 #include "network/tap.h"
 #include "support/fail.h"
 #include "support/per-run.h"
@@ -25,6 +25,7 @@
 enum { MAX_DATAGRAM = 65507, MAX_SEGMENTS = 128 };
 
 typedef struct {
+  Fate fate;
   Machine *from, *to;
   Socket *socket;   // that sent it
   UnixName replyTo; // that socket's name
@@ -99,15 +100,17 @@ static int sendToName(const UnixName *name, void *context) {
 
 static void deliver(void *subject, u64 detail) {
   Datagram *datagram = subject;
+  if (isPutOff(&datagram->fate)) return;
+  if (isLostInCrash(&datagram->fate) || (datagram->fate.isUnsent && isCut(datagram->from, datagram->to))) {
+    free(datagram);
+    return;
+  }
   CLOSED_AT_END sender = openSenderAt(datagram->source, datagram->header);
   Delivery delivery = {sender, datagram};
   (void)detail;
   const u64 choice = (u64)datagram->source.address << 16 | (u64)datagram->source.port;
   const int error = tryBoundSockets(datagram->to, INTERNET_DATAGRAMS, datagram->target, choice, sendToName, &delivery);
-  if (error == 0) {
-    tapTraffic(DATAGRAM_DELIVERED, datagram->from, datagram->to, 0, datagram->number, NULL, datagram->size);
-    noteReceipt(datagram->from, datagram->to, datagram->size);
-  }
+  if (error == 0) tapTraffic(DATAGRAM_DELIVERED, datagram->from, datagram->to, 0, datagram->number, NULL, datagram->size);
   if (error == ECONNREFUSED && datagram->socket->peer.port == datagram->target.port &&
       !isCut(datagram->to, datagram->from))
     scheduleEvent(arrivalOver(datagram->to, datagram->from, 0), reportClosedPort, datagram, 0);
@@ -125,12 +128,14 @@ static void deliverToDnsServer(void *subject, u64 detail) {
   free(query);
 }
 
-static void sendUnlessLost(const Datagram *envelope, const char *bytes, u64 arrival) {
-  if (isLost(envelope->from, envelope->to)) return;
+/** Returns NULL if it is lost. */
+static Fate *sendUnlessLost(const Datagram *envelope, const char *bytes, u64 arrival) {
+  if (isLost(envelope->from, envelope->to)) return NULL;
   Datagram *datagram = allocate(sizeof *datagram + envelope->size);
   *datagram = *envelope;
   memcpy(datagram->bytes, bytes, envelope->size);
-  scheduleEvent(arrival, isDnsServer(envelope->target) ? deliverToDnsServer : deliver, datagram, 0);
+  scheduleEvent(arrival, datagram->fate.arrive, datagram, 0);
+  return &datagram->fate;
 }
 
 /** Returns the size or a negative error. */
@@ -158,19 +163,20 @@ static long transmit(Thread *thread, Socket *socket, int borrowed, const Buffers
   const bool staysLocal = from == to || (isOnLoopback(target) && ownerOfPort(source.port) == from);
   if (source.address == 0) source.address = staysLocal ? target.address : from->address;
   noteTraffic(from, to, size);
-  noteStep(from, to, size);
   trace("%s sends %zu bytes to %s:%d %016llx", from->name, size, to->name, target.port,
         (unsigned long long)hashOf(bytes, size));
   const u64 at = isDnsServer(target) ? now() + MILLISECONDS / 4 : arrivalOver(from, to, size);
   const bool isBlocked = isCut(from, to) || linkBetween(from, to)->rule.resets;
-  Datagram envelope = {from, to, socket, {.size = sizeof envelope.replyTo.name}, source, target, 0, header, 0};
+  const Fate fate = {.arrive = isDnsServer(target) ? deliverToDnsServer : deliver, .from = from, .to = to, .sentAt = now()};
+  Datagram envelope = {fate, from, to, socket, {.size = sizeof envelope.replyTo.name}, source, target, 0, header, 0};
   getsockname(borrowed, (void *)&envelope.replyTo.name, &envelope.replyTo.size);
   size_t sent = 0;
   do { // An empty datagram is sent too.
     envelope.size = size - sent < segmentSize ? size - sent : segmentSize;
     envelope.number = datagramCount++;
     tapTraffic(DATAGRAM_SENT, from, to, target.port, envelope.number, bytes + sent, envelope.size);
-    if (!isBlocked) sendUnlessLost(&envelope, bytes + sent, at);
+    Fate *onItsWay = isBlocked ? NULL : sendUnlessLost(&envelope, bytes + sent, at);
+    if (!isDnsServer(target)) noteMessage(from, to, onItsWay, envelope.size, false);
     sent += envelope.size;
   } while (sent < size);
   return (long)size;

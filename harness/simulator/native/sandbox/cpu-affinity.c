@@ -1,11 +1,13 @@
 #include "sandbox/cpu-affinity.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <sched.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 
 #include "support/fail.h"
 #include "support/posix.h"
@@ -35,6 +37,9 @@ static void countSimulations(void) {
 void useFreeCore(void) {
   cpu_set_t allowed, one;
   if (sched_getaffinity(0, sizeof allowed, &allowed) != 0) failCall("sched_getaffinity");
+  // Simulators that start together would otherwise all choose the same core.
+  CLOSED_AT_END lock = open("/proc/self/exe", O_RDONLY | O_CLOEXEC);
+  flock(lock, LOCK_EX);
   countSimulations();
   int best = sched_getcpu();
   for (int core = 0; core < CPU_SETSIZE; core++)

@@ -19,6 +19,7 @@
 #include "blocking/signals.h"
 #include "cluster/cpu-time.h"
 #include "cluster/events.h"
+#include "cluster/moments.h"
 #include "cluster/trace.h"
 #include "coverage/breakpoints.h"
 #include "inspection/inspection.h"
@@ -353,6 +354,11 @@ static void passOutsideSignal(Process *first) {
 /** Runs the controller's threads until all are blocked. Returns false if none could run. */
 static bool runController(Process *first) {
   Thread *last = NULL;
+  Process *listener = takeMomentListener();
+  if (listener != NULL) {
+    kill(listener->pid, SIGURG);
+    noticeSignal(listener, NULL, SIGURG);
+  }
   for (;;) {
     if (now() >= stopAt && !wasSignalledFromOutside) outsideSignal = SIGTERM;
     if (outsideSignal != 0) passOutsideSignal(first);
@@ -384,22 +390,27 @@ void seedRun(u64 seed) {
   switchOdds = 4ull << (2 * (drawFrom(&stream) % 3)); // 4, 16 or 64
 }
 
-// The controller runs only at points that the nodes alone determine: when they are idle, after every few of their calls,
-// and once in each millisecond. A timer that wakes it for nothing then leaves no trace.
+static bool maySend(long call) {
+  return call == SYS_write || call == SYS_writev || call == SYS_sendto || call == SYS_sendmsg;
+}
+
+// The controller runs only at points that the nodes alone determine: when they are idle, at each moment (cluster/moments.h), after
+// every few of their calls, and once in each millisecond. A timer that wakes it for nothing then leaves no trace.
 int runUntilEnd(Process *first) {
   Thread *last = NULL;
   awaitSignals();
   while (first->isAlive) {
-    forgetDeadThreads();
-    if (last != NULL && last->state == DEAD) last = NULL;
     if (virtualTime->nextDueAt <= now()) runDue();
+    if (hasNewMoments()) runController(first);
+    if (last != NULL && last->state == DEAD) last = NULL;
+    forgetDeadThreads();
     Thread *next = chooseNodeThread(last);
     if (next == NULL) {
       idle(first);
       continue;
     }
     const u64 startedAt = now(), callsBefore = callCount;
-    const bool writes = callNumber(next) == SYS_write;
+    const bool sends = maySend(callNumber(next));
     expectMoment(now() + MAX_TURN);
     runThread(last = next);
     chargeCpuTime(next, now() - startedAt);
@@ -408,8 +419,7 @@ int runUntilEnd(Process *first) {
       if (virtualTime->nextDueAt <= now()) runDue(); // a trigger fires before anything else happens
       exchangeMessages();
       runController(first);
-    } else if (writes && callNumber(next) == SYS_read) {
-      // Collecting a message makes its socket writable. Doing that later would wake the process a second time.
+    } else if (sends) {
       collectMessages(NODES);
     }
   }

@@ -33,7 +33,6 @@
 #include "network/interface-calls.h"
 #include "network/option-calls.h"
 #include "network/socket-calls.h"
-#include "network/steps.h"
 #include "sandbox/image-mounts.h"
 #include "support/fail.h"
 #include "support/per-run.h"
@@ -348,9 +347,7 @@ void handleCall(Thread *thread) {
     countCallOfExecutable(thread);
     delayIfSlow(thread);
     noticeOutput(thread);
-    const bool isIntercepted = interceptDiskCall(thread);
-    checkDiskAlarm();
-    if (isIntercepted) return;
+    if (interceptDiskCall(thread)) return;
   }
   (call == NULL ? callMissing : call->handle)(thread);
 }

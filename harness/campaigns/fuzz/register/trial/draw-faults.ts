@@ -46,6 +46,7 @@ export const excludedFaults: Readonly<Record<string, string>> = {
   'crash-voter': 'crash-after-vote hits the same moment exactly',
   'catch-up': 'snapshot forces the same transfer, and verifies it',
   'slow-cpu': 'the simulated register uses no CPU time',
+  hold: 'the simulated register makes no system calls',
   'slow-thread': 'the simulated register makes no system calls',
   ...Object.fromEntries(
     otherDiskFaults.map(({ name }) => [name, 'the simulated register makes no system calls']),

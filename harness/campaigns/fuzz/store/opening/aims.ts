@@ -10,6 +10,8 @@ import { faultOf, type StoreSearch } from '../search-space.ts';
 
 /** The search, with the cluster that the opening runs on. */
 export interface OpeningSearch extends StoreSearch {
+  /** The first of the campaign's range. */
+  readonly campaignSeed: number;
   readonly nodeNames: readonly NodeName[];
   readonly declaresRaft?: true;
   /** It is a bundled system whose Raft messages are checked, although faults do not aim by them. */

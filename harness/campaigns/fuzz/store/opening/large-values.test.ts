@@ -5,6 +5,7 @@ import { laterTests } from './opening-tests.ts';
 
 const timing = { startMs: 1_000, latencyMs: 5 };
 const undeclared: OpeningSearch = {
+  campaignSeed: 1,
   fixed: { environment: 'sim' },
   workloads: [{ name: 'register' }, { name: 'set' }],
   faults: ['partition', 'kill'],

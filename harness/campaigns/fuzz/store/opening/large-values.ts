@@ -9,7 +9,6 @@ import { planConfig } from '../../../../plan/plan-config.ts';
 import { trialConfig } from '../draw-test.ts';
 import type { StoreSearch } from '../search-space.ts';
 import { type Aim, aimAt, atAll, atFollower, firstAim, type OpeningSearch } from './aims.ts';
-import { cutOff } from './meeting-parts.ts';
 import { awaitMajority, briefMs, crashes, type Script, type Step, strike } from './parts.ts';
 
 /** Below the limits that stores commonly have for one value, such as 512 KiB. */
@@ -73,6 +72,7 @@ function withFollowerAway(search: OpeningSearch, writing: readonly Step[]): read
 
 function takeAway(search: OpeningSearch, nodes: readonly NodeName[]): Aim | undefined {
   return (
-    firstAim(search, crashes, (_, fault) => aimAt(search, fault, [...nodes])) ?? cutOff(search, ...nodes)
+    firstAim(search, crashes, (_, fault) => aimAt(search, fault, [...nodes])) ??
+    aimAt(search, 'partition', [nodes, search.nodeNames.filter((name) => !nodes.includes(name))])
   );
 }

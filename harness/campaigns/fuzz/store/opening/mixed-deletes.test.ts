@@ -3,6 +3,7 @@ import type { OpeningSearch } from './aims.ts';
 import { laterTests } from './opening-tests.ts';
 
 const search: OpeningSearch = {
+  campaignSeed: 1,
   fixed: { environment: 'sim', system: 'etcd' },
   workloads: [{ name: 'set' }, { name: 'register' }],
   faults: ['partition', 'kill'],

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { situationNames } from '../../../../../checkers/raft/situations.ts';
 import { planTest } from '../../../../plan/plan-test.ts';
 import type { TrialConfig } from '../search-space.ts';
 import type { OpeningSearch } from './aims.ts';
 import { firstTest, isOpeningSeed, laterTests, withParts } from './opening-tests.ts';
 
 const cluster: OpeningSearch = {
+  campaignSeed: 1,
   fixed: { environment: 'sim' },
   workloads: [{ name: 'register' }, { name: 'set' }],
   faults: ['partition', 'reset', 'catch-up', 'pause', 'kill', 'power', 'clock'],
@@ -116,25 +116,7 @@ describe('the first trial', () => {
 
 describe('the rest of the opening', () => {
   it('has a trial for each class of bugs that the system can have', () => {
-    expect(names()).toEqual([
-      'storms',
-      'isolated leader',
-      'leases',
-      'lagging follower',
-      'small thresholds and catching up',
-      'healthy majority',
-      'other settings',
-    ]);
-    expect(names(withoutCuts)).toEqual([
-      'storms',
-      'isolated leader',
-      'leases',
-      'lagging follower',
-      'small thresholds and catching up',
-      'snapshot for a deposed leader',
-      'healthy majority',
-      'other settings',
-    ]);
+    expect(names()).toEqual(['storms', 'leases', 'other settings']);
     expect(names(services)).toEqual(['failing dependencies', 'long outage']);
     expect(names({ faults: ['clock'] })).toEqual([]);
     expect(names({ ...services, fixed: { environment: 'local' } })).not.toContain('long outage');
@@ -150,49 +132,15 @@ describe('the rest of the opening', () => {
     expect(new Set(configs.map(({ seed }) => seed).filter(isOpeningSeed)).size).toBe(configs.length);
   });
 
-  it('keeps the leader cut off until another node has taken over, also if that takes half a minute', () => {
-    const config = part('isolated leader');
-    expect(callsOf(config)).toEqual([
-      'start-partition leader',
-      'await-write',
-      'stop-partition',
-      'await-write',
-    ]);
-    expect(config?.overtimeMs).toBeGreaterThan(30_000);
-    expect(config?.workload).toBe('register');
-  });
-
-  it('skews clocks in both directions, and restarts the followers, right after it has cut off the leader', () => {
-    const whileCut = (...calls: string[]) => [
-      'start-partition leader',
-      ...calls,
-      'stop-partition',
-      'await-write',
-    ];
-    const skewed = (forwardMs: number) =>
-      whileCut(
-        'bump-clock primaries:-30000',
-        `bump-clock followers:${forwardMs}`,
-        'await-write',
-        'reset-clock',
-      );
-    const restarted = whileCut('kill followers', 'start', 'await-write');
-    const costly = { callsPerSecond: 50_000 };
-    expect(callsOf(part('leases', costly))).toEqual([
-      ...skewed(30_000),
-      ...restarted,
-      ...skewed(30_000),
-      ...skewed(288_000),
-    ]);
-    expect(callsOf(part('leases', { ...costly, faults: ['partition', 'kill'] }))).toEqual(restarted);
-    expect(names({ faults: ['partition', 'clock'], targeted: { clock: ['clock:n1'] } })).not.toContain(
-      'leases',
+  it("takes its seeds from the campaign's", () => {
+    const seeds = [1, 2, 1_000_000].flatMap((campaignSeed) =>
+      later({ campaignSeed }).map(({ config }) => config.seed),
     );
-    expect(names({ faults: ['kill', 'clock'] })).not.toContain('leases');
+    expect(new Set(seeds.filter(isOpeningSeed)).size).toBe(3 * later().length);
   });
 
   it('waits no longer than the measured store needs in its other parts', () => {
-    expect(part('small thresholds and catching up')?.overtimeMs).toBeLessThan(15_000);
+    expect(part('other settings')?.overtimeMs).toBeLessThan(15_000);
   });
 
   it('fails the disk of a single node again and again, in a trial of its own', () => {
@@ -217,21 +165,6 @@ describe('the rest of the opening', () => {
     ]);
   });
 
-  it('keeps the leader away for longer than the majority may take to recover, also in real time', () => {
-    const config = part('healthy majority', { fixed: { environment: 'local', recoveryTimeoutMs: 90_000 } });
-    const callsAround = (awayMs: number, waitMs: number) => [
-      [1_000, 'kill', 'primaries'],
-      [1_000 + awayMs, 'await-write', waitMs],
-      [1_000 + awayMs, 'start'],
-      [1_000 + awayMs, 'await-write'],
-    ];
-    expect(JSON.parse(config?.faultCalls ?? '')).toEqual(callsAround(1_200, 95_000));
-    expect(JSON.parse(part('healthy majority')?.faultCalls ?? '')).toEqual(callsAround(15_000, 65_000));
-    expect(injectionsOf(part('healthy majority', { faults: ['partition'] }))).toEqual([
-      'start-partition leader',
-    ]);
-  });
-
   it('cuts the power under the other values of each setting', () => {
     const settings = { sync: ['always', 'lazy', 'never'], snapshotEntries: ['1000', '10'] };
     const configs = ['other settings', 'other settings 2'].map((name) => part(name, { settings }));
@@ -242,28 +175,9 @@ describe('the rest of the opening', () => {
     expect(configs.map(injectionsOf)).toEqual([['power-off all'], ['power-off all']]);
   });
 
-  it('asks for transfers to a node that is cut off, and then lets each node lead', () => {
-    const config = part('unfinished transfers', { faults: ['partition', 'transfer'] });
-    const calls = injectionsOf(config);
-    expect(calls.map((call) => call.replace('transfer-leader', 'to'))).toEqual([
-      'to n1',
-      'start-partition n1:n2,n3',
-      ...['n1', 'n1', 'n2', 'n3', 'n1', 'n2', 'n3', 'n2'].map((node) => `to ${node}`),
-      'start-partition n2:n1,n3',
-      ...['n2', 'n2', 'n1', 'n3', 'n2', 'n1', 'n3'].map((node) => `to ${node}`),
-    ]);
-    expect(config?.faultCalls).toMatch(/"await-write",65000\],\[\d+,"transfer-leader",\["n1"\]/);
-  });
-
-  it('does not wait for the majority of a store that showed no failover, unless it declares one', () => {
-    const timing = { startMs: 1_000, latencyMs: 5 };
-    expect(names({ timing })).not.toContain('healthy majority');
-    expect(names({ timing, declaresMajority: true })).toContain('healthy majority');
-  });
-
   it.each<[Partial<OpeningSearch>, string | undefined]>([
-    [{}, 'storm,partition,pause,kill,power,reset'],
-    [{ storm: { syncsLater: true } }, 'storm,partition,pause,kill,reset'],
+    [{}, 'storm,partition,reset,pause,kill,power'],
+    [{ storm: { syncsLater: true } }, 'storm,partition,reset,pause,kill'],
     [{ faults: ['partition', 'kill'], targeted: { kill: ['kill:n2'] } }, 'storm,partition'],
     [{ faults: ['kill'], targeted: { kill: ['kill:n2'] } }, undefined],
   ])('storms only with the faults that %j allows', (changes, nemesis) => {
@@ -271,48 +185,11 @@ describe('the rest of the opening', () => {
     expect(names(changes).includes('restarts')).toBe(nemesis?.includes('kill') !== true);
   });
 
-  it('keeps the script for a store that must be asked for its snapshots', () => {
-    expect(names({ faults: [...cluster.faults, 'snapshot'] })).toContain('snapshot for a deposed leader');
+  it('crashes a voter only if the adapter declares Raft', () => {
+    const faults = ['partition', 'crash-voter'];
+    expect(names({ declaresRaft: true, faults })).toContain('crashed voter');
+    expect(names({ isKnownRaft: true, faults })).not.toContain('crashed voter');
   });
-
-  it('has more trials of storms for a Raft store that costs less', () => {
-    const trials = (callsPerSecond: number) =>
-      names({ declaresRaft: true, callsPerSecond }).filter((name) => name === 'more storms').length;
-    expect([50_000, 2_000, 500].map(trials)).toEqual([1, 2, 3]);
-  });
-
-  it('has further storms, but no crashed voter, for a bundled Raft store', () => {
-    const parts = names({ isKnownRaft: true, faults: ['partition', 'crash-voter'] });
-    expect(parts).toContain('more storms');
-    expect(parts).not.toContain('crashed voter');
-  });
-
-  it('has longer storms with fewer calls too, but only in the simulator', () => {
-    const timing = { startMs: 500, latencyMs: 5, failoverMs: 300 };
-    const loads = (environment: string) =>
-      later({ declaresRaft: true, timing, fixed: { environment } })
-        .filter(({ parts }) => parts.some((name) => /storms|elections/.test(name)))
-        .map(({ config }) => [config.rate, config.timeLimitMs]);
-    const heavy = [27, 19_500];
-    const [light, long] = [
-      [10, 29_100],
-      [10, 48_300],
-    ];
-    expect(loads('sim')).toEqual([heavy, light, heavy, heavy, long]);
-    expect(loads('local')).toEqual([heavy, heavy, heavy, heavy, heavy]);
-  });
-
-  it.each<Partial<OpeningSearch>>([{ declaresRaft: true }, { isLeaderless: true }])(
-    'runs every part once before any runs again (%j)',
-    (traits) => {
-      const faults = [...cluster.faults, 'crash-voter', 'long-delay'];
-      const repeats = names({ ...traits, faults, callsPerSecond: 500 }).map((name) =>
-        name.startsWith('more'),
-      );
-      expect(repeats).toContain(true);
-      expect(repeats.indexOf(true)).toBe(repeats.lastIndexOf(false) + 1);
-    },
-  );
 
   it.each([
     [['n1', 'n2', 'n3'], 'n1:n3', 'n2'],
@@ -343,33 +220,23 @@ describe('the rest of the opening', () => {
   });
 
   it('delays the messages of one node after another, unless the campaign lacks that fault', () => {
-    const calls = injectionsOf(part('late messages', { faults: ['long-delay'] }));
+    const calls = injectionsOf(part('late messages', { isLeaderless: true, faults: ['long-delay'] }));
     expect(calls.slice(0, 4)).toEqual(
       ['n1:n2,n3', 'n2:n1,n3', 'n3:n1,n2', 'n1:n2,n3'].map((sides) => `start-long-delay ${sides}`),
     );
-    expect(names()).not.toContain('late messages');
+    expect(names({ isLeaderless: true })).not.toContain('late messages');
   });
 
-  it("cuts off a leader's successor before it heals the leader", () => {
-    const cut = ['start-partition each-leader', 'await-write'];
-    const calls = callsOf(part('stale candidate', { declaresRaft: true }));
-    expect(calls.slice(0, 5)).toEqual([...cut, ...cut, 'stop-partition']);
+  it('skews clocks in a short storm of its own, since a skew excuses stalls', () => {
+    expect(part('leases')).toMatchObject({
+      nemesis: ['storm', 'partition', 'kill', 'clock'],
+      timeLimitMs: 24_300,
+    });
+    expect(names({ faults: ['partition', 'kill'] })).not.toContain('leases');
   });
 
-  it("aims at each of Raft's situations", () => {
-    const tests = later({ declaresRaft: true, faults: ['partition', 'crash-voter'] });
-    expect(new Set(tests.flatMap(({ aimsAt = [] }) => aimsAt))).toEqual(new Set(situationNames));
-  });
-
-  it('lets a follower catch up from a leader that no fault hits', () => {
-    expect(callsOf(part('lagging follower'))).toEqual(['kill follower', 'start', 'await-write']);
-    expect(names({ settings: {} })).not.toContain('lagging follower');
-  });
-
-  it('has small thresholds only where a node must catch up', () => {
-    expect(later(withoutCuts).map(({ config }) => config.settings?.split(',')[1])).toEqual(
-      [10, 1000, 1000, 10, 10, 10, 1000, 1000].map((value) => `snapshotEntries=${value}`),
-    );
+  it('has small thresholds in its storms', () => {
+    expect(part('storms')?.settings).toBe('sync=lazy,snapshotEntries=10');
   });
 
   it('makes each dependency fail many times in a row', () => {
@@ -383,16 +250,8 @@ describe('the rest of the opening', () => {
       injectionsOf(part('restarts', { callsPerSecond, timing: { startMs: 1_000, latencyMs: 5 } })).length;
     expect([rounds(1_000), rounds(50_000)]).toEqual([6, 2]);
     const stormMs = (callsPerSecond: number) => part('storms', { callsPerSecond })?.timeLimitMs;
-    expect([stormMs(2_000), stormMs(50_000)]).toEqual([60_300, 24_300]);
-    expect(names({ ...withoutCuts, stretch: 2 })).toEqual([
-      'storms',
-      'isolated leader + healthy majority',
-      'leases',
-      'lagging follower',
-      'small thresholds and catching up',
-      'snapshot for a deposed leader',
-      'other settings',
-    ]);
+    expect([stormMs(2_000), stormMs(50_000)]).toEqual([120_300, 24_300]);
+    expect(names({ ...services, stretch: 2 })).toEqual(['failing dependencies + long outage']);
   });
 
   it('knows its own trials in the corpus, and not a drawn one with the same seed', () => {

@@ -1,4 +1,4 @@
-// Turns the parts of the opening into tests. They are the same for all campaigns of a store, whatever their seeds.
+// Turns the parts of the opening into tests. After the first, their seeds follow from the campaign's.
 
 import type { Json } from '../../../../../checkers/json.ts';
 import { defined } from '../../../../core/defined.ts';
@@ -13,7 +13,7 @@ import { type DrawnSettings, trialConfig } from '../draw-test.ts';
 import { faultOf, isPacedByUser, type SearchedWorkload, type TrialConfig } from '../search-space.ts';
 import { stormSettings } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
-import { laterParts, type Part } from './part-list.ts';
+import { laterParts } from './part-list.ts';
 import {
   awaitBriefly,
   awaitMajority,
@@ -24,7 +24,7 @@ import {
   type Step,
 } from './parts.ts';
 
-export interface OpeningTest extends Pick<Part, 'aimsAt'> {
+export interface OpeningTest {
   /** The names of the parts that it runs on one cluster. */
   readonly parts: readonly string[];
   readonly config: TrialConfig;
@@ -35,7 +35,8 @@ export interface OpeningTest extends Pick<Part, 'aimsAt'> {
 /** The first trial has this seed. The others lie outside the ranges that campaigns commonly run. */
 export const firstSeed = 0;
 const laterSeeds = 4_000_000_001;
-const lastSeed = laterSeeds + Math.max(...laterParts.map(({ number }) => number));
+/** A campaign has one block of those, with a seed for each part's number. */
+const blocks = { size: 100, count: 2_000_000 };
 
 /** How many it has depends on what the first one measures. */
 export function maxOpeningTests(search: OpeningSearch): number {
@@ -43,7 +44,7 @@ export function maxOpeningTests(search: OpeningSearch): number {
 }
 
 export function isOpeningSeed(seed: number): boolean {
-  return seed === firstSeed || (seed >= laterSeeds && seed <= lastSeed);
+  return seed === firstSeed || (seed >= laterSeeds && seed < laterSeeds + blocks.size * blocks.count);
 }
 
 /** Long enough for the traffic to show who leads. */
@@ -80,29 +81,32 @@ export function firstTest(search: OpeningSearch, load = firstLoad): OpeningTest 
 /** A shard's tests after the first. If a cluster is expensive to start, the parts with the same settings share one. */
 export function laterTests(search: OpeningSearch, { index, count }: Shard = whole): readonly OpeningTest[] {
   if (isPacedByUser(search)) return [];
+  const blockStart = laterSeeds + blocks.size * (Math.max(0, search.campaignSeed - 1) % blocks.count);
   const used = [chooseWorkload(search, firstPart(search), [])];
   const parts = laterParts.flatMap(({ script: write, number, ...part }) => {
     const script = write(search);
-    if (script.steps.length === 0 && script.storm === undefined) return [];
+    if (script.steps.length === 0 && script.hasStorms !== true) return [];
     const workload = chooseWorkload(search, script, used);
     if (script.onlyWorkload === undefined) used.push(workload);
     // Shards may measure different timings, and so leave out different parts. A part's number is the same for all.
-    return (number + 1) % count === index - 1 ? { ...part, script, workload, seed: laterSeeds + number } : [];
+    return (number + 1) % count === index - 1 ? { ...part, script, workload, seed: blockStart + number } : [];
   });
   const isExpensive = (search.stretch ?? 1) > 1;
-  const needsOwnCluster = ({ storm, hasSmallThresholds, settings, load }: Script): boolean =>
-    storm !== undefined || hasSmallThresholds === true || settings !== undefined || load !== undefined;
-  const groups = Map.groupBy(parts, ({ seed, script, aimsAt }) =>
-    isExpensive && !needsOwnCluster(script) && aimsAt === undefined ? 'shared' : seed,
+  const needsOwnCluster = ({ hasStorms, hasSmallThresholds, settings, load }: Script): boolean =>
+    hasStorms === true || hasSmallThresholds === true || settings !== undefined || load !== undefined;
+  const groups = Map.groupBy(parts, ({ seed, script }) =>
+    isExpensive && !needsOwnCluster(script) ? 'shared' : seed,
   );
   return [...groups.values()].map((group) => {
-    const [{ script: first, workload, seed, aimsAt }] = group as [(typeof parts)[number]];
+    const [{ script: first, workload, seed }] = group as [(typeof parts)[number]];
     const script = { ...first, steps: group.flatMap((part) => part.script.steps) };
-    const storm = script.storm && stormSettings(search, script.storm);
+    const storm = script.hasStorms
+      ? stormSettings(search, script.isSkewed ? 'leases' : 'unskewed')
+      : undefined;
     const lengthMs = storm?.timeLimitMs ?? lengthOf(search, [defaultWarmUpMs, ...script.steps]);
     const scripts = group.map((part) => part.script);
     const config = configOf(search, script, workload, seed, storm ?? loadOf(search, scripts, lengthMs));
-    return { parts: group.map(({ name }) => name), config, lengthMs, ...defined({ aimsAt }) };
+    return { parts: group.map(({ name }) => name), config, lengthMs };
   });
 }
 
@@ -111,11 +115,12 @@ export function withParts(
   search: OpeningSearch,
   config: TrialConfig,
 ): Pick<OpeningTest, 'config'> & Partial<Pick<OpeningTest, 'parts'>> {
+  const campaignSeed = 1 + Math.floor((config.seed - laterSeeds) / blocks.size);
   // A drawn trial may have the first one's seed, but does not script its faults.
   const tests =
     config.seed === firstSeed && config.faultCalls === undefined
       ? []
-      : [firstTest(search), ...laterTests(search)];
+      : [firstTest(search), ...laterTests({ ...search, campaignSeed })];
   return { config, ...defined({ parts: tests.find((test) => test.config.seed === config.seed)?.parts }) };
 }
 
@@ -126,11 +131,9 @@ function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: num
   // Clients slow down during an outage that has its own trial.
   const isOutage = outageMs > 0 && scripts.length === 1;
   const rate = (1_000 * operationsPerPart * scripts.length) / lengthMs;
-  const waitsMs = scripts.map(({ awaitsSlowFailover }) => (awaitsSlowFailover ? maxFailoverMs : 0));
   return {
     ...timeouts,
     ...(isOutage && { maxOutageMs: outageMs }),
-    overtimeMs: Math.max(timeouts.overtimeMs, ...waitsMs),
     opTimeoutMs: Math.round(Math.max(scripts[0]?.opTimeoutMs ?? 500, 8 * timing.latencyMs)),
     rate: Math.round(
       Math.min(rates.max, Math.max(...scripts.map(({ minRate = rates.min }) => minRate), rate)),

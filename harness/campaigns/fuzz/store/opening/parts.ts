@@ -7,14 +7,12 @@ import { smallestOf } from '../draw-combination.ts';
 import { affordableMs, assumedTiming } from '../draw-load.ts';
 import type { DrawnSettings } from '../draw-test.ts';
 import { isPacedByUser } from '../search-space.ts';
-import type { StormLoad } from '../storm-trial.ts';
 import { canHaveTheme, stormFaults } from '../trial-themes.ts';
 import {
   type Aim,
   atAll,
   atAnyNode,
   atBackend,
-  atFollower,
   atLeader,
   atRole,
   firstAim,
@@ -39,8 +37,10 @@ export type Step =
 export interface Script {
   /** Empty if the system or the user's flags do not allow the part. */
   readonly steps: readonly Step[];
-  /** Storms under this load take the place of the steps. */
-  readonly storm?: StormLoad;
+  /** Storms take the place of the steps. */
+  readonly hasStorms?: boolean;
+  /** They are short, and have only the faults that test a lease. */
+  readonly isSkewed?: boolean;
   /** The workloads that show its bugs soonest, the best first. */
   readonly workloads?: readonly string[];
   /** It needs this workload, which does not count as that workload's turn. */
@@ -57,8 +57,6 @@ export interface Script {
   readonly minRate?: number;
   readonly opTimeoutMs?: number;
   readonly outageMs?: number;
-  /** It waits for a failover that may be slower than the first trial has shown. */
-  readonly awaitsSlowFailover?: boolean;
 }
 
 /** A power loss destroys all that a kill does, and also what was written but not synced. */
@@ -81,12 +79,6 @@ export const leaderlessLoad: Omit<Script, 'steps'> = {
 export const briefMs = 300;
 /** Stores that sync in the background commonly do so once a second. */
 const loadMs = 1_200;
-/** Long enough for the other nodes to write past a small snapshot threshold. */
-const lagMs = 2_000;
-/** Long enough for a client of the old leader to give up on a write, and to read. */
-const twoLeadersMs = 2_500;
-/** A store whose first election took this long may need longer for a failover than the first trial waited. */
-const slowStartMs = 5_000;
 /** A service may retry at once, lose a lease meanwhile, or back off. */
 const downtimesMs = [briefMs, 3_000, 100, 2_500, 1_000, 3_500];
 /** Long enough for a service to reconnect, and to work off what has piled up. */
@@ -161,15 +153,6 @@ export function firstPart(search: OpeningSearch): Script & { readonly name: stri
   return { name, steps, workloads: lossWorkloads };
 }
 
-/** A storm moves on right after the new leader's first write, but the old one may go wrong seconds later. */
-export function isolatedLeader(search: OpeningSearch): Script {
-  const { startMs, failoverMs } = search.timing ?? assumedTiming;
-  const mayFailOver = search.nodeNames.length >= 3 && (failoverMs !== undefined || startMs >= slowStartMs);
-  const aim = mayFailOver ? firstAim(search, ['partition'], atLeader) : undefined;
-  const steps = strike(aim, awaitWriteCall, twoLeadersMs);
-  return { steps, workloads: ['register', 'kv'], awaitsSlowFailover: true };
-}
-
 /** Services get their restarts in another part. */
 function restarts(search: OpeningSearch, faults: readonly string[], faultMs: number): Script {
   const aim = search.roles.length < 2 ? firstAim(search, faults, atAnyNode) : undefined;
@@ -182,21 +165,24 @@ function hasStorms(search: OpeningSearch): boolean {
   return stormFaults(search).length > 0 && (hasLeaders || search.faults.includes(stormFault));
 }
 
-export function stormsStrikeWith(search: OpeningSearch, faults: readonly string[]): boolean {
+function stormsStrikeWith(search: OpeningSearch, faults: readonly string[]): boolean {
   return hasStorms(search) && stormFaults(search).some((fault) => faults.includes(fault));
 }
 
-/** Small thresholds make for many snapshots, and the default ones for long logs. */
-export function storms(
-  thresholds: 'smallest' | 'default',
-  load: StormLoad,
-): (search: OpeningSearch) => Script {
-  return (search) => ({
-    steps: [],
-    ...(hasStorms(search) && { storm: load }),
-    workloads: ['register', 'kv'],
-    hasSmallThresholds: thresholds === 'smallest',
-  });
+/** Small thresholds make for many snapshots. */
+export function storms(search: OpeningSearch): Script {
+  return { steps: [], hasStorms: hasStorms(search), workloads: ['register', 'kv'], hasSmallThresholds: true };
+}
+
+/** A skewed clock excuses every stall of its trial, so the other storms of the opening have none. */
+export function skewedStorms(search: OpeningSearch): Script {
+  const isPossible = hasStorms(search) && stormFaults(search).includes('clock');
+  return { steps: [], hasStorms: isPossible, isSkewed: true, workloads: ['register', 'kv'] };
+}
+
+export function crashedVoter(search: OpeningSearch): Script {
+  const aim = firstAim(search, ['crash-voter'], atAnyNode);
+  return { steps: [...strike(aim), ...strike(aim)], workloads: ['register', 'kv'], load: { rate: 15 } };
 }
 
 export function restartsWithoutStorms(search: OpeningSearch): Script {
@@ -212,26 +198,14 @@ export function diskErrors(search: OpeningSearch): Script {
 }
 
 /** Whether a numeric setting has a value below its default. */
-export function hasSmallerValues({ settings: choices = {} }: OpeningSearch): boolean {
+function hasSmallerValues({ settings: choices = {} }: OpeningSearch): boolean {
   return Object.values(choices).some((values) => (smallestOf(values) ?? values[0]) !== values[0]);
-}
-
-/**
- * The leader compacts its log while a follower is down. No other fault follows, since a new or restarted leader would forget what it
- * knew about that follower, and so could free one that is stuck. With the default thresholds, `healthyMajority` ends in the same way.
- */
-export function laggingFollower(search: OpeningSearch): Script {
-  const aim = hasSmallerValues(search) ? firstAim(search, crashes, atFollower) : undefined;
-  return { steps: strike(aim, lagMs), hasSmallThresholds: true, workloads: ['register', 'kv'] };
 }
 
 /** A small threshold may also be a lax one, such as how often the store syncs. */
 export function smallThresholds(search: OpeningSearch): Script {
-  const hasSmallThresholds = hasSmallerValues(search);
-  const lagging = strike(firstAim(search, ['catch-up'], atFollower), lagMs);
-  return hasSmallThresholds
-    ? { steps: [...lagging, ...blackout(search)], hasSmallThresholds, workloads: lossWorkloads }
-    : { steps: lagging };
+  const isNeeded = hasSmallerValues(search) && !stormsStrikeWith(search, losses);
+  return { steps: isNeeded ? blackout(search) : [], hasSmallThresholds: true, workloads: lossWorkloads };
 }
 
 /** Resets come first. They leave no call undecided, which could explain a duplicate. */
@@ -270,21 +244,6 @@ export function longOutage(search: OpeningSearch): Script {
   const steps = outages.length > 0 && canHaveTheme(search, 'outages') ? [...outages, loadMs] : [];
   // Each call that timed out would make the history more ambiguous, and its check slower.
   return { steps, outageMs, opTimeoutMs: outageMs / 3 };
-}
-
-/**
- * The other nodes are healthy and connected, so they have no excuse for not serving. The wait comes last, so that it also outlasts a
- * stall that begins after the failover, as when the queue for the absent node is full.
- */
-export function healthyMajority(search: OpeningSearch): Script {
-  const { nodeNames, timing, declaresMajority, maxOutageMs = Infinity } = search;
-  const mayServe = timing?.failoverMs !== undefined || declaresMajority === true;
-  const aim =
-    nodeNames.length >= 3 && mayServe
-      ? firstAim(search, ['kill', 'partition', 'power'], atLeader)
-      : undefined;
-  const outageMs = canHaveTheme(search, 'outages') ? Math.min(maxOutageMs, outagesMs.min) : loadMs;
-  return { steps: strike(aim, outageMs, awaitMajority) };
 }
 
 /** Each setting has the value at this place among those under which no other part cuts the power, if it has that many. */

@@ -1,0 +1,147 @@
+// Strikes at the moments of one storm, and gives the clients calls that would show the effect. A round allows only a few strikes, since
+// each makes for new rare moments, and one too many repairs or hides what the others have done.
+
+import type { Call } from '../../../checkers/history/operation.ts';
+import type { NodeName } from '../../core/environment.ts';
+import type { Random } from '../../core/random.ts';
+import { burstCall } from '../../facts/storm-conditions.ts';
+import { type FaultContext, nodeNames } from '../fault-context.ts';
+import type { FaultStage } from '../nemesis.ts';
+import { sidesOf } from '../triggers/moment.ts';
+import type { Changes } from './changes.ts';
+import type { Ingredients } from './ingredients.ts';
+import type { StormCalls } from './storm-calls.ts';
+import type { SeenMoment, StormWatch } from './storm-watch.ts';
+import type { Purpose, StrikeChooser } from './strikes.ts';
+
+/** What the storms of a run share. */
+export interface StormRun {
+  readonly context: FaultContext;
+  readonly stage: FaultStage;
+  readonly electionMs: number;
+  readonly majorityTimeoutMs: number;
+  readonly calls: StormCalls;
+  readonly changes: Changes;
+  readonly watch: StormWatch;
+  readonly chooser: StrikeChooser;
+  /** By kind, how many rounds it has had. */
+  readonly rounds: Map<string, number>;
+}
+
+/** In elections. */
+const quietTime = 1 / 2;
+const maxMomentWait = 1 / 2;
+/** A node is taken away at one of this many moments, which are those of about one write. */
+const momentsPerWrite = 8;
+const writesInFlight = [0, 0, 1, 2, 4, 4];
+/** At each strike, for each sender. */
+const releaseShare = 1 / 3;
+/** A leader that is cut off is left with entries that nobody else has, or else with a log like the others'. */
+const writesWhileAway = [0, 0, 1, 2, 3];
+
+export class Striker {
+  /** How many more strikes at rare moments the round allows. */
+  strikesLeft = 0;
+  readonly #run: StormRun;
+  readonly #ingredients: Ingredients;
+  readonly #random: Random;
+  readonly #nodes: readonly NodeName[];
+
+  constructor(run: StormRun, ingredients: Ingredients, random: Random) {
+    this.#run = run;
+    this.#ingredients = ingredients;
+    this.#random = random;
+    this.#nodes = nodeNames(run.context.environment);
+  }
+
+  /** Resolves at the end, at a strike, or at an election. A new leader gets calls at once, which may find it before its first commit. */
+  async watchUntil(end: Promise<unknown>): Promise<'struck' | 'elected' | 'ended'> {
+    const { watch, calls, context } = this.#run;
+    const mayCrash = this.#ingredients.faults.includes('power');
+    for (;;) {
+      let isDue = false;
+      const moment = await watch.next(({ chance, event, isSuspect }) => {
+        isDue ||= (this.strikesLeft > 0 || (isSuspect && mayCrash)) && this.#random.next() < chance;
+        return isDue || event === 'election';
+      }, end);
+      if (moment === undefined) return 'ended';
+      if (isDue && (await this.#strike(moment, moment.node, moment.purpose))) {
+        watch.situations.noteStrike(moment);
+        this.strikesLeft = Math.max(0, this.strikesLeft - 1);
+        return 'struck';
+      }
+      if (moment.event !== 'election') continue;
+      const writes = 1 + this.#random.integer(2);
+      await calls.make(this.burst(moment.node, writes, true), context.triggers.strikeAt(moment, 'after'));
+      return 'elected';
+    }
+  }
+
+  /** Resolves once nothing new has happened for a while. */
+  async watchUntilQuiet(isDone = (): boolean => false): Promise<void> {
+    const { stage, electionMs, watch } = this.#run;
+    for (let isNew = true; isNew && !isDone();) {
+      const before = watch.situations.kindsInPhase;
+      const end = await this.watchUntil(stage.sleep(Math.ceil(quietTime * electionMs)));
+      // After its last strike, the round is left to `settle`.
+      if (end === 'struck' && this.strikesLeft === 0) return;
+      isNew = end === 'struck' || watch.situations.kindsInPhase > before;
+    }
+  }
+
+  /** Takes the node away in the middle of some writes. */
+  async takeAway(node: NodeName, purpose: 'deposal' | 'lag' | 'absence'): Promise<void> {
+    const { watch, calls, stage, electionMs } = this.#run;
+    const client = this.#random.pick(this.#nodes);
+    await calls.make(this.burst(client, this.#random.pick(writesInFlight)));
+    const isDue = ({ exact }: SeenMoment): boolean =>
+      !exact?.isCut && this.#random.integer(momentsPerWrite) === 0;
+    const moment = await watch.next(isDue, stage.sleep(Math.ceil(maxMomentWait * electionMs)));
+    await this.#strike(moment, node, purpose);
+  }
+
+  /** Clients follow the history, so that a list of the same calls gets the same load. */
+  burst(node: NodeName, count: number, probes = false): readonly Call[] {
+    const { clients } = this.#ingredients;
+    const writes = clients === 'reads' ? 0 : count;
+    if (clients === 'turns' || (writes === 0 && !probes)) return [];
+    return [{ f: burstCall, value: { node, writes, ...(probes && { probes }) } }];
+  }
+
+  otherThan(node: NodeName): NodeName {
+    return this.#random.pick(this.#nodes.filter((other) => other !== node));
+  }
+
+  /** Resolves to whether any strike was possible. */
+  async #strike(moment: SeenMoment | undefined, node: NodeName, purpose: Purpose): Promise<boolean> {
+    const { context, calls, chooser, watch, stage, electionMs } = this.#run;
+    const [nodes, random] = [this.#nodes, this.#random];
+    const isTest = purpose === 'promise' && moment?.isSuspect === true;
+    const { faults } = this.#ingredients;
+    const occasion = {
+      situation: purpose === moment?.purpose ? moment.situation : purpose,
+      sides: moment === undefined ? (['after'] as const) : sidesOf(moment),
+      hasMessage: moment?.to !== undefined,
+    };
+    const choice = chooser.choose(
+      { ...occasion, purpose, faults, preferred: isTest ? ['power'] : calls.unused },
+      random,
+    );
+    const peer =
+      [moment?.to, moment?.node].find((each) => each !== undefined && each !== node) ?? this.otherThan(node);
+    const leader = watch.situations.leaders.findLast((each) => each !== node) ?? peer;
+    const strike = choice?.kind.draw({ nodes, node, peer, leader, random });
+    const replacing = strike?.damage === undefined ? [] : calls.replace(strike.damage);
+    const own = [...replacing, ...(strike?.calls ?? [])];
+    if (choice === undefined || own.length === 0) return false;
+    const released = calls.release([...calls.holding].filter(() => random.next() < releaseShare));
+    const bursts = replacing.length > 0 ? this.burst(node, random.pick(writesWhileAway), true) : [];
+    await calls.make(
+      [...own, ...released, ...bursts],
+      moment && context.triggers.strikeAt(moment, choice.when),
+    );
+    const isCampaign = (seen: SeenMoment): boolean => seen.node === node && seen.event.endsWith('vote');
+    if (strike?.awaitsCampaign) await watch.next(isCampaign, stage.sleep(2 * electionMs));
+    return true;
+  }
+}
