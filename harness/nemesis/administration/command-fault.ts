@@ -63,6 +63,7 @@ export function commandFault(
       const schedule = scheduled(context, stream, choices, { f: settle }, { duringChanges: 'strikes' });
       return {
         ...description,
+        inBackground,
         nemesis: {
           fs: [...from, ...to, ...inBackground.map(beginningOf)],
           timeoutMs: timeoutMs(context),

@@ -2,15 +2,15 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readSet } from '../../bench/consensus-bugs/bug-sets.ts';
+import { workplace } from '../../cli/end-to-end/compiled-tool.fixture.ts';
 import { invokedFaultCalls, withFaultCalls } from '../../plan/faults/variations.ts';
 import { readSavedRun } from '../../run-directory/read-run.ts';
 import { canSimulate } from '../../simulator/native/simulator.fixture.ts';
-import { workplace } from './compiled-tool.fixture.ts';
+import { readSet } from './bug-sets.ts';
 
 test.skipIf(!canSimulate())('the list of its calls repeats a storm', { timeout: 600_000 }, async () => {
   await using place = await workplace();
-  await readSet(join(import.meta.dirname, '../../bench'), 'correct')
+  await readSet(join(import.meta.dirname, '..'), 'correct')
     .find(({ name }) => name === 'go')
     ?.setUp(place.path);
   async function run(...flags: string[]) {
