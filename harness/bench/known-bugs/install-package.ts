@@ -1,9 +1,10 @@
 // Installs the version of a system that a campaign tests.
 
 import { existsSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
-import { join } from 'node:path';
+import { cp, mkdir, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { execa } from 'execa';
+import { goExampleFiles } from '../../templates/go-example.ts';
 import type { Campaign, Directories, Package } from './known-bugs.ts';
 
 /** Resolves to the variables with which programs find it. Throws if that version cannot be installed. */
@@ -40,13 +41,14 @@ export async function installLibraries(
   await execa('npm', ['install', ...flags, ...libraries]);
 }
 
-/** Copies the campaign's template, if it has one, since its adapter builds beside itself. Resolves to the variables for that build. */
+/** Writes the campaign's template as `init` does, since its adapter builds beside itself. Resolves to the variables for that build. */
 export async function installTemplate(
   { name, goTemplate }: Campaign,
-  { sources, cache }: Directories,
+  { cache }: Directories,
 ): Promise<Readonly<Record<string, string>>> {
   if (goTemplate === undefined) return {};
-  await cp(join(sources, '../../templates', goTemplate), join(cache, name), { recursive: true });
+  await mkdir(join(cache, name), { recursive: true });
+  for (const { path, text } of goExampleFiles()) await writeFile(join(cache, name, basename(path)), text);
   return { GO111MODULE: 'off', GOPATH: '/usr/share/gocode' };
 }
 
