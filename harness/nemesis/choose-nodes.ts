@@ -7,7 +7,8 @@ import { awaitRareCode } from './await-rare-code.ts';
 import { type FaultContext, nodeNames } from './fault-context.ts';
 import { findLeaders } from './leaders/find-leaders.ts';
 import { withinRole } from './roles/role-context.ts';
-import { chooseTargets, type TargetSpec, type Targets } from './targets.ts';
+import { chooseTargets, type TargetSpec, type Targets, triggerTarget } from './targets.ts';
+import { awaitTrigger } from './triggers/await-trigger.ts';
 
 export function runningNodes({ environment, nodeStates }: FaultContext): readonly Node[] {
   return environment.nodes.filter(({ name }) => nodeStates.state(name) === 'running');
@@ -53,6 +54,7 @@ export async function chooseNodes(
   if (spec === 'minority' && context.targets !== undefined) return runningMinority(context, random);
   if (spec === 'last-writer') return chooseTargets(spec, nodes, lastWriters(context), random, isEligible);
   if (spec === rareCodeTarget) return awaitRareCode(context, nodes, random, isEligible);
+  if (spec === triggerTarget) return awaitTrigger(context, nodes, random, signal, isEligible);
   if (spec !== 'primaries' && spec !== 'follower' && spec !== 'followers')
     return chooseTargets(spec, nodes, [], random, isEligible);
   const leaders = await leaderTargets(context, signal);

@@ -213,3 +213,34 @@ it('hits each injection of the first round before it draws any, and comes back t
   const kills = invocations(simulate(schedule, { maxOps: 11, reply })).filter(({ f }) => f === 'kill');
   expect(kills.map(({ value }) => value)).toEqual(['a', 'b', 'c', 'b', 'a', 'a']);
 });
+
+describe('injections that wait for a trigger', () => {
+  const schedule = (f: string, value: string, seed: number, sees: boolean) =>
+    faultSchedule({
+      injections: [{ call: { f, value }, weight: 1 }],
+      heal: { f: `un${f}` },
+      stream: Stream.of(seed).fork(f),
+      intervalMs: 10_000,
+      seesMessages: () => sees,
+    });
+  const injections = (generator: OpGenerator, maxOps: number) =>
+    invocations(simulate(generator, { maxOps, reply: taking(100) })).filter(
+      ({ value }) => typeof value === 'string',
+    );
+
+  it('are every fourth of a single fault, and none if no message can be seen', () => {
+    const targets = (sees: boolean) =>
+      injections(schedule('kill', 'primaries', 1, sees), 16).map(({ value }) => value);
+    expect(targets(true).flatMap((value, index) => (value === 'trigger' ? index : []))).toEqual([2, 6]);
+    expect(targets(false)).not.toContain('trigger');
+  });
+
+  it('follow at once when another fault first takes the leader away', () => {
+    for (let seed = 1; seed <= 20; seed++) {
+      const both = any(schedule('kill', 'primaries', seed, true), schedule('cut', 'leader', seed, true));
+      const [first, second] = injections(both, 2);
+      expect(second).toMatchObject({ value: 'trigger', time: (first?.time ?? 0) + 100 * nanosPerMs });
+      expect(second?.f).not.toBe(first?.f);
+    }
+  });
+});

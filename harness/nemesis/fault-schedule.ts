@@ -16,6 +16,8 @@ import { aimInjections } from './aim-injections.ts';
 import type { FaultContext, Pace } from './fault-context.ts';
 import { intervalAt } from './interval.ts';
 import type { Fault } from './nemesis.ts';
+import { distinctRoles } from './roles/role-context.ts';
+import { triggerTarget } from './targets.ts';
 
 /** One way to inject a fault, with a relative weight. */
 export interface Injection {
@@ -64,7 +66,11 @@ export interface ScheduleOptions extends Partial<Pace> {
   readonly duringChanges?: 'waits' | 'strikes' | 'restarts';
   /** The share of those calls into which it moves an injection. */
   readonly strikeShare?: number;
+  /** While it holds, some injections wait for a trigger. */
+  readonly seesMessages?: () => boolean;
 }
+
+type Manner = Pick<ScheduleOptions, 'minWaitMs' | 'duringChanges'> & { readonly usesTriggers?: boolean };
 
 /** With more faults in quick succession, the cluster would never serve, so each of them pauses for longer. */
 const maxDenseFaults = 4;
@@ -75,9 +81,10 @@ export function scheduled(
   stream: Stream,
   defaults: readonly Injection[],
   heal: Call,
-  { minWaitMs = 0, duringChanges = 'waits' }: Pick<ScheduleOptions, 'minWaitMs' | 'duringChanges'> = {},
+  { minWaitMs = 0, duringChanges = 'waits', usesTriggers = false }: Manner = {},
 ): Pick<Fault, 'generator' | 'recovery'> {
-  const { pace, firstFailover } = context;
+  const { pace, firstFailover, targets, triggers } = context;
+  const mayUseTriggers = usesTriggers && targets === undefined && distinctRoles(context).length === 0;
   const { faultCount } = pace;
   const options = {
     ...aimInjections(context, defaults, stream.fork('roles')),
@@ -87,6 +94,8 @@ export function scheduled(
     firstFailover,
     minWaitMs,
     duringChanges,
+    seesMessages: () =>
+      mayUseTriggers && triggers.whyImpossible({ when: 'after', event: 'message' }) === undefined,
     strikeShare: 1 / Math.max(2, faultCount - 1),
     gapFactor: faultCount > maxDenseFaults ? faultCount / 2 : 1,
   };
@@ -124,8 +133,8 @@ interface State {
   readonly delays?: number;
   /** No injection comes before this time, because an administrative call needs a calm cluster. */
   readonly calmUntil?: number;
-  /** The targets of the next injection: nodes that have rejoined since the last one. */
-  readonly rejoined?: Json | undefined;
+  /** The targets of the next injection, such as nodes that have rejoined since the last one. */
+  readonly aim?: Json | undefined;
 }
 
 function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
@@ -147,7 +156,7 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
         ...injected,
         count,
         isInjected: !isHealed,
-        ...(injected && { rejoined: undefined }),
+        ...(injected && { aim: undefined }),
       };
       const call = injected?.current.call ?? options.heal;
       const rest = scheduleFrom(options, {
@@ -157,7 +166,7 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
       return { kind: 'op', op: { time: state.due, thread: 'nemesis', call }, rest };
     },
     update(_context: Context, event: Op) {
-      const followed = afterChange(options, state, event);
+      const followed = afterChange(options, afterDeposal(options, state, event), event);
       const isAffected = state.due === undefined || completesOwnCall(options, event);
       const next = isAffected ? afterCall(options, followed, event) : followed;
       return next === state ? self : scheduleFrom(options, next);
@@ -177,6 +186,22 @@ function afterCall(options: ScheduleOptions, state: State, event: Op): State {
   if (!isSkipped(event)) return { ...after, left };
   const isInjected = state.current?.isLasting === true;
   return { ...after, left, count: state.count + (isInjected ? 0 : 1), isInjected, due: retryAt };
+}
+
+/** Of every four injections, these wait for a trigger: one if another fault takes the leader away before it is due, and one in any case. */
+const triggerTurns = { count: 4, atElection: 0, always: 2 };
+
+function hasTriggerTurn({ seesMessages }: ScheduleOptions, count: number, turn: number): boolean {
+  return count % triggerTurns.count === turn && seesMessages?.() === true;
+}
+
+/** Moves the next injection into the election that another fault causes. */
+function afterDeposal(options: ScheduleOptions, state: State, { process, type, value, time }: Op): State {
+  const deposes = process === 'nemesis' && type === 'invoke' && (value === 'leader' || value === 'primaries');
+  const isIdle = !state.isInjected && state.due !== undefined && time >= (state.calmUntil ?? 0);
+  return deposes && isIdle && hasTriggerTurn(options, state.count, triggerTurns.atElection)
+    ? { ...state, due: time, aim: triggerTarget }
+    : state;
 }
 
 function awaitsCalm(event: Op): boolean {
@@ -220,14 +245,15 @@ function afterChange(options: ScheduleOptions, state: State, event: Op): State {
   const { rejoined } = evidence;
   const restarts = duringChanges === 'restarts' && rejoined !== undefined && draws.draw(0) < restartShare;
   // The next change would remove the node again, or repair its configuration.
-  return restarts ? { ...ended, rejoined, ...(!isInjected && { due: soon }) } : ended;
+  return restarts ? { ...ended, aim: rejoined, ...(!isInjected && { due: soon }) } : ended;
 }
 
 /** An injection that has just missed is not repeated at once, since it may never be possible. */
 function nextInjection(options: ScheduleOptions, state: State): Required<Pick<State, 'current' | 'left'>> {
-  const { left = options.firstRound?.() ?? [], current, count, rejoined } = state;
+  const { left = options.firstRound?.() ?? [], current, count, aim } = state;
   const drawn = choose(options, count);
-  const aimed = rejoined === undefined ? drawn : { call: { f: drawn.call.f, value: rejoined }, weight: 1 };
+  const value = aim ?? (hasTriggerTurn(options, count, triggerTurns.always) ? triggerTarget : undefined);
+  const aimed = value === undefined ? drawn : { call: { f: drawn.call.f, value }, weight: 1 };
   return { left, current: left.find((each) => each !== current) ?? aimed };
 }
 

@@ -1,6 +1,7 @@
 // Chooses the nodes that a fault hits. Pure: the leaders and the randomness are arguments.
 
 import * as v from 'valibot';
+import type { Trigger } from '../../checkers/faults/trigger.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { NodeName } from '../core/environment.ts';
 import type { Random } from '../core/random.ts';
@@ -8,8 +9,10 @@ import { rareCodeTarget } from '../core/rare-code.ts';
 
 export const targetWords = ['one', 'minority', 'majority', 'minority-third', 'primaries', 'all'] as const;
 
-/** These targets are used only on request. */
-export const namedOnly = ['follower', 'followers', 'last-writer', rareCodeTarget] as const;
+export const triggerTarget = 'trigger';
+
+/** These targets are not drawn by weight. */
+export const namedOnly = ['follower', 'followers', 'last-writer', rareCodeTarget, triggerTarget] as const;
 
 type TargetWord = (typeof targetWords | typeof namedOnly)[number];
 
@@ -24,8 +27,10 @@ export interface Targets {
   readonly note?: string;
   /** How the leader was inferred, if the target depends on it. With `none`, the choice was random. */
   readonly leaderBasis?: 'appends' | 'writes' | 'traffic' | 'none';
-  /** For `rare-code`: where the node is, and how long it took until a node got there. */
+  /** For `rare-code`: where the node is. */
   readonly reached?: string;
+  readonly trigger?: Trigger;
+  /** How long it took until a node got to either. */
   readonly waitedMs?: number;
 }
 
@@ -69,6 +74,7 @@ export function chooseTargets(
   switch (spec) {
     case 'one':
     case rareCodeTarget:
+    case triggerTarget:
       return some(1);
     case 'minority':
       return some(Math.ceil(nodes.length / 2) - 1);

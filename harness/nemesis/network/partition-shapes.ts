@@ -5,7 +5,7 @@ import type { Json } from '../../../checkers/json.ts';
 import type { Grudge, NodeName } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
 import { rareCodeTarget } from '../../core/rare-code.ts';
-import { preferring } from '../targets.ts';
+import { preferring, triggerTarget } from '../targets.ts';
 import { bridge, components, describeGrudge, halves, isolateOne, majoritiesRing, oneWay } from './grudges.ts';
 
 export interface PlannedPartition {
@@ -34,13 +34,15 @@ const isolateLeader: Plan = (nodes, _random, leader, pickOne) => {
   return { grudge: isolateOne(nodes, isolated), isolated, note };
 };
 
+const isolateChosen: Plan = (nodes, _random, chosen, pickOne) => {
+  const isolated = chosen ?? pickOne(nodes);
+  return { grudge: isolateOne(nodes, isolated), isolated, note: `${isolated} is isolated` };
+};
+
 const shapes = {
   halves: (nodes) => ({ grudge: halves(nodes) }),
   'random-halves': (nodes, random) => ({ grudge: halves(random.shuffle(nodes)) }),
-  one(nodes, _random, _leader, pickOne) {
-    const isolated = pickOne(nodes);
-    return { grudge: isolateOne(nodes, isolated), isolated, note: `${isolated} is isolated` };
-  },
+  one: isolateChosen,
   leader: isolateLeader,
   /** Isolates the leader, then its successor, and so on. */
   'each-leader': isolateLeader,
@@ -57,10 +59,8 @@ const shapes = {
       writer === undefined ? 'no write has been acknowledged yet, so a random node' : 'the last writer';
     return { grudge: isolateOne(nodes, isolated), isolated, note: `${note}, ${isolated}, is isolated` };
   },
-  [rareCodeTarget](nodes, _random, chosen, pickOne) {
-    const isolated = chosen ?? pickOne(nodes);
-    return { grudge: isolateOne(nodes, isolated), isolated, note: `${isolated} is isolated` };
-  },
+  [rareCodeTarget]: isolateChosen,
+  [triggerTarget]: isolateChosen,
   follower(nodes, _random, leader, pickOne) {
     const isolated = pickOne(nodes.filter((node) => node !== leader));
     return { grudge: isolateOne(nodes, isolated), isolated, note: `${isolated} is isolated` };
@@ -104,9 +104,12 @@ export function needsLeader(shape: Shape): boolean {
   return ['leader', 'each-leader', 'leader-link', 'follower', 'one-way'].some((name) => name === shape);
 }
 
-/**
- * For `last-writer` and `rare-code`, `leader` is the node to isolate. Running nodes are preferred when a node is isolated at random.
- */
+/** Such a shape waits for an event, and isolates the node that has it. */
+export function awaitsNode(shape: Shape): shape is typeof rareCodeTarget | typeof triggerTarget {
+  return shape === rareCodeTarget || shape === triggerTarget;
+}
+
+/** For a shape that needs no leader, `leader` is the node to isolate. Running nodes are preferred when a node is isolated at random. */
 export function planPartition(
   shape: Shape,
   nodes: readonly NodeName[],

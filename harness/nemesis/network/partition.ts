@@ -5,7 +5,6 @@ import { defined } from '../../core/defined.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { refusedLinks } from '../../core/links.ts';
 import type { Random, Stream } from '../../core/random.ts';
-import { rareCodeTarget } from '../../core/rare-code.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import { anySystem, firewallRules } from '../../facts/fault-traits.ts';
@@ -27,7 +26,14 @@ import { cutLinks } from './cut-links.ts';
 import { failover } from './failover.ts';
 import { describeGrudge, grudgeJson } from './grudges.ts';
 import { cutLeaderLink } from './leader-link.ts';
-import { needsLeader, parseShape, planPartition, type Shape, type ShapeName } from './partition-shapes.ts';
+import {
+  awaitsNode,
+  needsLeader,
+  parseShape,
+  planPartition,
+  type Shape,
+  type ShapeName,
+} from './partition-shapes.ts';
 
 const description: FaultDescription = {
   name: 'partition',
@@ -115,7 +121,7 @@ function make(context: FaultContext): Fault {
     const clients = context.settings.cutClients ? isolated.filter((node) => served.includes(node)) : [];
     const chosen = {
       shape,
-      ...defined({ reached: focus.reached, waitedMs: focus.waitedMs, leaderBasis }),
+      ...defined({ reached: focus.reached, trigger: focus.trigger, waitedMs: focus.waitedMs, leaderBasis }),
       ...(hasRoles && { minority: isolated }),
       ...(note === undefined ? {} : { note }),
       grudge: grudgeJson(grudge),
@@ -126,8 +132,8 @@ function make(context: FaultContext): Fault {
     const targets = clients.length === 0 ? chosen.grudge : { grudge: chosen.grudge, clients };
     const refused = await recordIntent(context, { f: 'start-partition', targets });
     if (refused !== undefined) return refused;
-    // These partitions have already waited for their moment: rare code, or a new leader.
-    const isTimed = shape === rareCodeTarget || isReplacing;
+    // These partitions have already waited for their moment: an event, or a new leader.
+    const isTimed = awaitsNode(shape) || isReplacing;
     const moment = isTimed ? {} : await sometimesAwaitReply(context, refusedLinks(grudge), random, signal);
     if (signal.aborted) return skipped('interrupted', chosen);
     minority = isolated;
@@ -173,7 +179,10 @@ function make(context: FaultContext): Fault {
       },
       restore: stop,
     },
-    ...scheduled(context, stream, injectionsIn(context), heal, { duringChanges: 'strikes' }),
+    ...scheduled(context, stream, injectionsIn(context), heal, {
+      duringChanges: 'strikes',
+      usesTriggers: true,
+    }),
   };
 }
 
@@ -213,7 +222,7 @@ async function chooseFocus(
   random: Random,
   signal: AbortSignal,
 ): Promise<Targets | undefined> {
-  if (shape === rareCodeTarget) return chooseNodes(context, shape, random, signal);
+  if (awaitsNode(shape)) return chooseNodes(context, shape, random, signal);
   if (shape === 'last-writer') return { nodes: lastWriters(context) };
   if (!needsLeader(shape)) return { nodes: [] };
   const leaders = await leadersOfMajority(context, isolated, signal);

@@ -98,6 +98,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
   const injections = losesData
     ? injectionsOn(injectName, minorityWeights)
     : usualInjections(fault, context, injectName);
+  const manner = duringChanges(fault, context, lossyRoles.length > 0);
   let invocations = 0;
 
   async function perform(
@@ -182,7 +183,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
       stream,
       lossyRoles.length > 0 ? injections.map((each) => ({ ...each, isLasting: true })) : injections,
       { f: healName, value: 'all' },
-      { duringChanges: duringChanges(fault, context, lossyRoles.length > 0) },
+      { duringChanges: manner, usesTriggers: manner === 'restarts' },
     ),
   };
 }

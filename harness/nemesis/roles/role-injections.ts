@@ -6,6 +6,7 @@ import { rareCodeTarget } from '../../core/rare-code.ts';
 import type { SystemRole } from '../../core/system.ts';
 import type { Injection } from '../fault-schedule.ts';
 import { mayHaveLeader } from '../leaders/may-have-leader.ts';
+import { triggerTarget } from '../targets.ts';
 import { twoRoles } from './role-target.ts';
 
 const leaderTargets: readonly Json[] = [
@@ -19,7 +20,7 @@ const leaderTargets: readonly Json[] = [
 /** These shapes cut nothing in a smaller role. */
 const needThreeNodes: readonly Json[] = ['bridge', 'majorities-ring'];
 /** These mean the same with and without roles. */
-const systemTargets: readonly Json[] = [twoRoles, 'last-writer', rareCodeTarget, 'all'];
+const systemTargets: readonly Json[] = [twoRoles, 'last-writer', rareCodeTarget, triggerTarget, 'all'];
 
 /**
  * Repeats each injection for the roles that it fits, so that `majority` is a majority of one role. The roles come in random

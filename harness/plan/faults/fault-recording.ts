@@ -15,6 +15,7 @@ import { pairsOf, upgradeEntry } from '../../facts/version-pair.ts';
 import { appliedAmounts } from '../../nemesis/clock/clock-amounts.ts';
 import type { FaultBand } from '../../nemesis/nemesis.ts';
 import { faultBands } from '../../nemesis/registry.ts';
+import { triggerTarget } from '../../nemesis/targets.ts';
 import { faultSequence, followTimetable, type TimedCall } from '../../scenario/listed-steps.ts';
 import type { Script, Stage } from '../../scenario/script.ts';
 
@@ -77,18 +78,20 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       const wasBegun = beginning !== -1 && calls[beginning]?.f !== f;
       const wasCutShort = evidence.unfinished === true || abandonedKills(evidence).length > 0;
       if (status === 'skipped' && !wasBegun && !wasCutShort) continue;
-      // A fault in rare code has to wait for that code again, and the cut of a leader's link for the election.
-      const targets =
-        evidence.reached === undefined && evidence.shape !== 'leader-link'
-          ? (evidence.grudge ?? evidence.between ?? evidence.targets ?? evidence.conditions ?? evidence.burst)
-          : history.value(history.partner(index));
+      // A call that has waited for rare code, a trigger or an election has to wait for it again.
+      const asked = history.value(history.partner(index));
+      const hasWaited =
+        evidence.reached !== undefined || evidence.shape === 'leader-link' || asked === triggerTarget;
+      const targets = hasWaited
+        ? asked
+        : (evidence.grudge ?? evidence.between ?? evidence.targets ?? evidence.conditions ?? evidence.burst);
       const how = defined({ program: evidence.program, force: evidence.force });
       const chosen = targets === undefined || Object.keys(how).length === 0 ? targets : { targets, ...how };
       // The beginning of a call in the background chooses its nodes.
       if (wasBegun && chosen !== undefined)
         calls[beginning] = { ...(calls[beginning] as RecordedCall), value: chosen };
       const call = { atMs: (begun - start) / nanosPerMs, tookMs: (time - begun) / nanosPerMs, f };
-      const trigger = evidence.trigger ?? evidence.held;
+      const trigger = hasWaited ? undefined : (evidence.trigger ?? evidence.held);
       const values = clockValues(f, evidence) ?? [chosen];
       calls.push(
         ...values.map((each, i) => ({

@@ -13,6 +13,7 @@ import { UsageError } from '../../core/errors.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { awaitWriteCall } from '../../nemesis/await-write.ts';
 import { callName, callValue, checkTriggerNodes } from '../../nemesis/call-targets.ts';
+import { triggerTarget } from '../../nemesis/targets.ts';
 import { faultSequence, type TimedCall, timedFaults } from '../../scenario/listed-steps.ts';
 import type { Script } from '../../scenario/script.ts';
 import { parseJsonc } from '../config/parse-jsonc.ts';
@@ -37,7 +38,9 @@ export function invokedFaultCalls(history: History, tickNanos = nanosPerMs): rea
     if (f === 'phase') isMain = value === 'main';
     else if (isMain) {
       const completion = history.partner(index);
-      const { trigger } = completion === -1 ? {} : evidenceIn(history.value(completion));
+      // A call with that target waits for its trigger itself.
+      const { trigger } =
+        completion === -1 || value === triggerTarget ? {} : evidenceIn(history.value(completion));
       // The exact time tells a trigger from an earlier one of its kind. The calls that follow it at once share that time.
       const nanos = trigger === undefined ? tickNanos : 1;
       const ownMs = (Math.floor(history.time(index) / nanos) * nanos) / nanosPerMs;
