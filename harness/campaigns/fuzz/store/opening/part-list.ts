@@ -26,6 +26,9 @@ const isDeclaredRaft = (search: OpeningSearch): boolean =>
 /** Its nodes are all alike, and a majority can do without one. */
 const isCluster = ({ nodeNames, roles }: OpeningSearch): boolean => nodeNames.length >= 3 && roles.length < 2;
 
+/** Replicas would hide a write that is acknowledged although the disk has failed it. */
+const isSingle = ({ nodeNames }: OpeningSearch): boolean => nodeNames.length === 1;
+
 const isLeaderless = (search: OpeningSearch): boolean => isCluster(search) && search.isLeaderless === true;
 
 /** Those that have found the most bugs for their CPU time come first. */
@@ -37,16 +40,23 @@ export const laterParts: readonly Part[] = [
     name: 'restarted bridge',
     script: only(isLeaderless, restartedBridge(['kill', 'power'], 30)),
   },
-  { number: 19, name: 'crashed voter', script: only(isDeclaredRaft, parts.crashedVoter) },
+  {
+    number: 19,
+    name: 'crashed voter',
+    script: only(isDeclaredRaft, parts.repeatedFault(['crash-voter'], 0, 2)),
+  },
   { number: 1, name: 'failing dependencies', script: parts.failingDependencies },
-  { number: 2, name: 'restarts', script: parts.restartsWithoutStorms },
-  { number: 3, name: 'disk errors', script: parts.diskErrors },
-  { number: 4, name: 'small thresholds', script: parts.smallThresholds },
+  { number: 2, name: 'restarts', script: parts.repeatedFault(parts.losses, 0) },
+  {
+    number: 3,
+    name: 'disk errors',
+    script: only(isSingle, parts.repeatedFault(['disk-error'], parts.briefMs)),
+  },
+  { number: 7, name: 'other settings', script: parts.otherSettings(0) },
   { number: 37, name: 'mixed deletes', script: mixedDeletes },
   { number: 34, name: 'large values', script: largeValues },
   { number: 39, name: 'late messages', script: only(isLeaderless, lateMessages(14)) },
   { number: 5, name: 'long outage', script: parts.longOutage },
-  { number: 7, name: 'other settings', script: parts.otherSettings(0) },
   { number: 8, name: 'other settings 2', script: parts.otherSettings(1) },
   { number: 9, name: 'other settings 3', script: parts.otherSettings(2) },
 ];

@@ -60,7 +60,7 @@ export interface Script {
 }
 
 /** A power loss destroys all that a kill does, and also what was written but not synced. */
-const losses = ['power', 'kill'];
+export const losses = ['power', 'kill'];
 export const crashes = ['kill', 'power', 'terminate'];
 /** A node that goes silent takes longest to detect, and a power loss also shows a restart. */
 const measuringFaults = ['power', 'pause', 'freeze', 'kill', 'terminate', 'partition'];
@@ -153,11 +153,15 @@ export function firstPart(search: OpeningSearch): Script & { readonly name: stri
   return { name, steps, workloads: lossWorkloads };
 }
 
-/** Services get their restarts in another part. */
-function restarts(search: OpeningSearch, faults: readonly string[], faultMs: number): Script {
-  const aim = search.roles.length < 2 ? firstAim(search, faults, atAnyNode) : undefined;
-  const steps = aim === undefined ? [] : repeated(search, () => [briefMs, ...strike(aim, faultMs)]);
-  return { steps, workloads: ['set', ...lossWorkloads] };
+/** One node after another gets the first of these faults, unless storms strike with it. Services get their restarts in another part. */
+export function repeatedFault(faults: readonly string[], faultMs: number, maxRounds = rounds.max) {
+  return (search: OpeningSearch): Script => {
+    const isNeeded = search.roles.length < 2 && !stormsStrikeWith(search, faults);
+    const aim = isNeeded ? firstAim(search, faults, atAnyNode) : undefined;
+    const steps =
+      aim === undefined ? [] : repeated(search, () => [briefMs, ...strike(aim, faultMs)], maxRounds);
+    return { steps, workloads: ['set', ...lossWorkloads] };
+  };
 }
 
 function hasStorms(search: OpeningSearch): boolean {
@@ -178,34 +182,6 @@ export function storms(search: OpeningSearch): Script {
 export function skewedStorms(search: OpeningSearch): Script {
   const isPossible = hasStorms(search) && stormFaults(search).includes('clock');
   return { steps: [], hasStorms: isPossible, isSkewed: true, workloads: ['register', 'kv'] };
-}
-
-export function crashedVoter(search: OpeningSearch): Script {
-  const aim = firstAim(search, ['crash-voter'], atAnyNode);
-  return { steps: [...strike(aim), ...strike(aim)], workloads: ['register', 'kv'], load: { rate: 15 } };
-}
-
-export function restartsWithoutStorms(search: OpeningSearch): Script {
-  return stormsStrikeWith(search, losses) ? { steps: [] } : restarts(search, losses, 0);
-}
-
-/**
- * A write that is acknowledged before it is stored is lost only if a crash strikes in between, but whenever the disk fails it. Replicas
- * would hide that.
- */
-export function diskErrors(search: OpeningSearch): Script {
-  return search.nodeNames.length === 1 ? restarts(search, ['disk-error'], briefMs) : { steps: [] };
-}
-
-/** Whether a numeric setting has a value below its default. */
-function hasSmallerValues({ settings: choices = {} }: OpeningSearch): boolean {
-  return Object.values(choices).some((values) => (smallestOf(values) ?? values[0]) !== values[0]);
-}
-
-/** A small threshold may also be a lax one, such as how often the store syncs. */
-export function smallThresholds(search: OpeningSearch): Script {
-  const isNeeded = hasSmallerValues(search) && !stormsStrikeWith(search, losses);
-  return { steps: isNeeded ? blackout(search) : [], hasSmallThresholds: true, workloads: lossWorkloads };
 }
 
 /** Resets come first. They leave no call undecided, which could explain a duplicate. */
@@ -246,11 +222,15 @@ export function longOutage(search: OpeningSearch): Script {
   return { steps, outageMs, opTimeoutMs: outageMs / 3 };
 }
 
-/** Each setting has the value at this place among those under which no other part cuts the power, if it has that many. */
+/**
+ * Each setting has the value at this place among those under which no other part cuts the power, if it has that many. A small threshold
+ * may also be a lax one, such as how often the store syncs.
+ */
 export function otherSettings(place: number): (search: OpeningSearch) => Script {
   return (search) => {
     const chosen = Object.entries(search.settings ?? {}).flatMap(([name, values]) => {
-      const value = values.slice(1).filter((each) => each !== smallestOf(values))[place];
+      const inStorms = stormsStrikeWith(search, losses) ? smallestOf(values) : undefined;
+      const value = values.slice(1).filter((each) => each !== inStorms)[place];
       return value === undefined ? [] : [[name, value] as const];
     });
     const steps = chosen.length === 0 ? [] : blackout(search);
