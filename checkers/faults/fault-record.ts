@@ -162,6 +162,7 @@ const evidenceMembers = {
   rejoined: texts,
   /** The outcome of comparing the nodes' lists of members. */
   membersAgree: json,
+  silentMembers: texts,
   disagreement: objectOf({ members: byName(texts), ms: number }),
   /** `upgrade`: the new version. */
   version: text,

@@ -47,7 +47,8 @@ export class MemberComparison {
       if (Object.keys(members).length < 2) return {};
       if (areAgreed(members, certain)) {
         this.#state = 'agreed';
-        return { membersAgree: true };
+        const silent = certain.filter((name) => !(name in members));
+        return { membersAgree: true, ...(silent.length > 0 && { silentMembers: silent }) };
       }
       if (!mayWait() || signal.aborted || (await this.#hasMemberExited(certain, members))) return {};
       if (ms >= agreementTimeoutMs(context)) {

@@ -7,6 +7,7 @@ import { type FaultCall, hadBegun } from '../../../checkers/faults/fault-spans.t
 import { type FaultOfNode, nodeFaults } from '../../../checkers/faults/node-faults.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { failingDiskFaults } from '../../facts/disk-faults.ts';
+import { noneRemoved } from '../../facts/membership-calls.ts';
 import type { JudgedPlan } from '../../facts/recorded-facts.ts';
 import type { JudgedRun } from './judged-run.ts';
 
@@ -36,7 +37,14 @@ export function healthyPeriods(run: JudgedRun, minNanos: number): readonly Healt
       from: completion,
       to: Math.min(end, changes[place + 1]?.index ?? end),
     }))
-    .filter(({ from, to }) => from < to && history.time(to) - history.time(from) >= minNanos);
+    .filter(({ from, to }) => from < to && history.time(to) - history.time(from) >= minNanos)
+    .filter(({ from, to }) => {
+      const earlier = changes.filter((call) => call.index < to && isOf(['membership'], call));
+      return areMembersSettled(
+        earlier,
+        timeline.calls.filter(({ completion }) => completion <= from),
+      );
+    });
   if (calm.length === 0) return [];
   const faults = nodeFaults(history, plan.faults, plan.nodes, Infinity);
   return calm.flatMap(({ from, to }) => {
@@ -46,12 +54,27 @@ export function healthyPeriods(run: JudgedRun, minNanos: number): readonly Healt
   });
 }
 
-/** After one of these, a node may be damaged or no member, or its timers may be far off. */
+/**
+ * A node that has not learned of a change may rightly refuse to hear the new member. That keeps its name, so all nodes must have agreed
+ * twice: before the grow, and with the full cluster. A grow first compares their lists, even if it has nothing to add.
+ */
+function areMembersSettled(changes: readonly FaultCall[], calls: readonly FaultCall[]): boolean {
+  const last = changes.at(-1);
+  if (last === undefined) return true;
+  const allAgreed = ({ outcome: { evidence } }: FaultCall): boolean =>
+    evidence.membersAgree === true && evidence.silentMembers === undefined;
+  const growth = changes.findLast(({ f, outcome }) => f === 'grow' && outcome.status === 'applied');
+  return (
+    (growth === undefined || allAgreed(growth)) &&
+    calls.some((call) => call.index >= last.index && call.outcome.reason === noneRemoved && allAgreed(call))
+  );
+}
+
+/** After one of these, a node may be damaged, or its timers may be far off. */
 function lastingFaults({ stateLosses = [], unsyncedNodes = [] }: JudgedPlan): readonly string[] {
   return [
     ...failingDiskFaults,
     'corrupt',
-    'membership',
     'clock',
     'monotonic',
     ...stateLosses.flatMap(({ faults }) => faults),

@@ -9,8 +9,8 @@ import { type JudgedRun, judgedRun } from './judged-run.ts';
 export const nodes = ['n1', 'n2', 'n3'];
 const lengthSeconds = 31;
 
-/** A fault call that was applied. */
-export type Step = readonly [seconds: number, f: string, evidence: object];
+/** A fault call that was applied, or skipped for the reason. */
+export type Step = readonly [seconds: number, f: string, evidence: object, reason?: string];
 
 export function kill(seconds: number, ...targets: string[]): Step {
   const seen = targets.map((node) => [node, { status: 'applied', was: 'running', now: 'dead' }]);
@@ -47,13 +47,20 @@ export function scriptedRun(
         isAcknowledged ? { ...write, type: 'ok' } : { ...write, type: 'fail', error: { code: 'refused' } },
       );
     }
-    for (const [at, f, evidence] of steps.filter(([at]) => Math.floor(at) === second)) {
+    for (const [at, f, evidence, reason] of steps.filter(([at]) => Math.floor(at) === second)) {
       const call = { time: at * 1e9, process: 'nemesis', f } as const;
       history.append({ ...call, type: 'invoke' });
-      history.append({ ...call, type: 'info', value: { status: 'applied', evidence: evidence as Json } });
+      history.append({
+        ...call,
+        type: 'info',
+        value: {
+          ...(reason === undefined ? { status: 'applied' } : { status: 'skipped', reason }),
+          evidence: evidence as Json,
+        },
+      });
     }
   }
-  const faults = faultBands(['partition', 'kill', 'clock', 'corrupt', 'slow-cpu']);
+  const faults = faultBands(['partition', 'kill', 'clock', 'corrupt', 'slow-cpu', 'membership']);
   const whole = { nodes, faults, environment: 'sim', progressCalls: ['write'], ...plan };
   return judgedRun(whole, history.build(), { exits: [] }, false);
 }

@@ -37,7 +37,8 @@ export function whyNoLeaderChange(
   const bands = faults.filter(({ name }) => faultTraits(name).effect !== 'other');
   const seconds = faultSpans(history, bands)
     .filter(({ outcome }) => outcome.evidence.targets?.includes(leader) ?? true)
-    .map(({ from, to }) => (to - from) / 1e9);
+    .map(({ from, to }) => (to - from) / 1e9)
+    .filter((length) => length > 0);
   if (seconds.length === 0) return undefined;
   const longest = seconds.reduce((max, each) => Math.max(max, each)).toFixed(1);
   return `the leader never changed, although faults hit ${leader} for up to ${longest} s; if failover takes longer than that, ${advice}`;

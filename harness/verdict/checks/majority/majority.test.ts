@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
+import { noneRemoved } from '../../../facts/membership-calls.ts';
 import { sorted } from '../../outcomes/outcome.fixture.ts';
 import { judgedRun } from '../../record/judged-run.ts';
 import {
@@ -102,6 +103,40 @@ test.each<[string, readonly Step[]]>([
   ],
 ])('nothing is owed if %s', (_, steps) => {
   expect(outcomeOf(steps)).toEqual(sorted());
+});
+
+const replaced: readonly Step[] = [
+  [1, 'shrink', { targets: ['n3'] }],
+  [2, 'grow', { targets: ['n3'], membersAgree: true }],
+];
+const compared = (evidence: object): Step => [3, 'grow', evidence, noneRemoved];
+
+test.each([
+  ['all nodes have listed the full cluster', [...replaced, compared({ membersAgree: true })], 'invalid'],
+  [
+    'one node did not answer',
+    [...replaced, compared({ membersAgree: true, silentMembers: ['n2'] })],
+    undefined,
+  ],
+  [
+    'a node may have missed both the removal and the join',
+    [[1, 'shrink', { targets: ['n3'] }], [2, 'grow', { targets: ['n3'] }], compared({ membersAgree: true })],
+    undefined,
+  ],
+  ['only the leader has listed it', replaced, undefined],
+  ['the nodes could not be asked', [...replaced, compared({})], undefined],
+  [
+    'a further change has followed',
+    [
+      ...replaced,
+      compared({ membersAgree: true }),
+      [4, 'shrink', { targets: ['n2'] }],
+      [4.5, 'grow', { targets: ['n2'] }],
+    ],
+    undefined,
+  ],
+] as const)('a stall after a change of members, if %s', (_, steps, validity) => {
+  expect(outcomeOf([...steps, isolate(5, 'n1'), [30, 'stop-partition', {}]]).result?.validity).toBe(validity);
 });
 
 test('nothing is owed if a member of the majority has exited', () => {
