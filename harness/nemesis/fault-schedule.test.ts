@@ -235,12 +235,21 @@ describe('injections that wait for a trigger', () => {
     expect(targets(false)).not.toContain('trigger');
   });
 
-  it('follow at once when another fault first takes the leader away', () => {
+  const beside = (f: string, seed: number) =>
+    injections(any(schedule('kill', 'primaries', seed, true), schedule(f, 'leader', seed, false)), 60);
+  const followers = (ops: readonly Op[], f: string) =>
+    ops.filter(({ value, time }, i) => {
+      const before = ops[i - 1];
+      return value === 'trigger' && before?.f === f && time === before.time + 100 * nanosPerMs;
+    });
+
+  it('follow at once when another fault takes the leader away, but never take the place of the first', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const both = any(schedule('kill', 'primaries', seed, true), schedule('cut', 'leader', seed, true));
-      const [first, second] = injections(both, 2);
-      expect(second).toMatchObject({ value: 'trigger', time: (first?.time ?? 0) + 100 * nanosPerMs });
-      expect(second?.f).not.toBe(first?.f);
+      const ops = beside('start-partition', seed);
+      expect(followers(ops, 'start-partition')).not.toEqual([]);
+      expect(ops.find(({ f }) => f === 'kill')?.value).toBe('primaries');
+      const kills = beside('start-delay', seed).filter(({ f }) => f === 'kill');
+      expect(kills.filter(({ value }, i) => value === 'trigger' && i % 4 !== 2)).toEqual([]);
     }
   });
 });

@@ -188,17 +188,19 @@ function afterCall(options: ScheduleOptions, state: State, event: Op): State {
   return { ...after, left, count: state.count + (isInjected ? 0 : 1), isInjected, due: retryAt };
 }
 
-/** Of every four injections, these wait for a trigger: one if another fault takes the leader away before it is due, and one in any case. */
-const triggerTurns = { count: 4, atElection: 0, always: 2 };
+/** The first injection stays as it is, since a short run may have no other. */
+const triggerTurns = { atElection: [1, 3], always: [2] };
+const deposingCalls = ['start-partition', 'kill', 'power-off', 'terminate', 'pause', 'freeze'];
 
-function hasTriggerTurn({ seesMessages }: ScheduleOptions, count: number, turn: number): boolean {
-  return count % triggerTurns.count === turn && seesMessages?.() === true;
+function hasTriggerTurn({ seesMessages }: ScheduleOptions, count: number, turns: readonly number[]): boolean {
+  return turns.includes(count % 4) && seesMessages?.() === true;
 }
 
 /** Moves the next injection into the election that another fault causes. */
-function afterDeposal(options: ScheduleOptions, state: State, { process, type, value, time }: Op): State {
-  const deposes = process === 'nemesis' && type === 'invoke' && (value === 'leader' || value === 'primaries');
-  const isIdle = !state.isInjected && state.due !== undefined && time >= (state.calmUntil ?? 0);
+function afterDeposal(options: ScheduleOptions, state: State, { type, f, value, time }: Op): State {
+  const deposes =
+    type === 'invoke' && deposingCalls.includes(f) && (value === 'leader' || value === 'primaries');
+  const isIdle = !state.isInjected && time >= (state.calmUntil ?? 0);
   return deposes && isIdle && hasTriggerTurn(options, state.count, triggerTurns.atElection)
     ? { ...state, due: time, aim: triggerTarget }
     : state;

@@ -3,6 +3,7 @@
 import { evidenceIn, parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import { affectedTargets } from '../../checkers/faults/fault-spans.ts';
 import { awaitLeaderCall, awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
+import { triggerText } from '../../checkers/faults/trigger.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
 import { burstCall } from '../facts/storm-conditions.ts';
@@ -71,7 +72,7 @@ export class OperationCounts {
       f === 'phase'
         ? { status: 'applied', subject: typeof value === 'string' ? value : '' }
         : outcomeOf(value);
-    const { awaitsCalm, nodes = {}, waitedMs } = evidenceIn(value);
+    const { awaitsCalm, nodes = {}, waitedMs, trigger } = evidenceIn(value);
     const observed = Object.entries(nodes);
     const healed: string[] = [];
     for (const { name, from, to } of this.#bands) {
@@ -97,7 +98,12 @@ export class OperationCounts {
         `${status === 'applied' ? 'recovered' : 'did not recover'} ${subject}`.trim(),
         status !== 'failed',
       );
-    const text = [f.replace(/^start-/, ''), status === 'applied' ? '' : status, subject];
+    const text = [
+      f.replace(/^start-/, ''),
+      status === 'applied' ? '' : status,
+      subject,
+      trigger ? triggerText(trigger) : '',
+    ];
     // A kill may wait for its moment, and has not struck while its nodes still answer.
     const struckAt = Math.max(
       this.#invokedAt + (typeof waitedMs === 'number' ? waitedMs * 1e6 : 0),

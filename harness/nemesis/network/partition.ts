@@ -80,6 +80,8 @@ const basisText = {
 const electionTimeoutMs = 10_000;
 const pollMs = 50;
 
+const manner = { duringChanges: 'strikes', usesTriggers: true } as const;
+
 export const partition: FaultType = { description, make };
 
 /** Calls: `{f: 'start-partition', value: shape}` and `{f: 'stop-partition'}`. */
@@ -121,7 +123,7 @@ function make(context: FaultContext): Fault {
     const clients = context.settings.cutClients ? isolated.filter((node) => served.includes(node)) : [];
     const chosen = {
       shape,
-      ...defined({ reached: focus.reached, trigger: focus.trigger, waitedMs: focus.waitedMs, leaderBasis }),
+      ...defined({ ...waitFor(focus), leaderBasis }),
       ...(hasRoles && { minority: isolated }),
       ...(note === undefined ? {} : { note }),
       grudge: grudgeJson(grudge),
@@ -179,11 +181,12 @@ function make(context: FaultContext): Fault {
       },
       restore: stop,
     },
-    ...scheduled(context, stream, injectionsIn(context), heal, {
-      duringChanges: 'strikes',
-      usesTriggers: true,
-    }),
+    ...scheduled(context, stream, injectionsIn(context), heal, manner),
   };
+}
+
+function waitFor({ reached, trigger, waitedMs }: Targets) {
+  return { reached, trigger, waitedMs };
 }
 
 /** The call that isolates a leader, if the user's targets allow it. */

@@ -1,4 +1,4 @@
-// Chooses the target `trigger`: the next node that votes, wins an election or acknowledges a write. The fault then hits it right after that.
+// Chooses the target `trigger`: the next node that votes, wins an election or acknowledges entries. The fault then hits it right after that.
 
 import type { TriggerEvent } from '../../../checkers/faults/trigger.ts';
 import type { NodeName } from '../../core/environment.ts';
@@ -31,7 +31,7 @@ export async function awaitTrigger(
   );
   const waitedMs = elapsedMs(timer, startedAt);
   if (trigger === undefined) {
-    const note = 'no node voted or acknowledged a write, so a random node was chosen';
+    const note = 'no node came to a trigger, so a random node was chosen';
     return { ...chooseTargets('one', nodes, [], random, isEligible), note, waitedMs };
   }
   simulator.strikeNow?.();
