@@ -12,6 +12,7 @@ import { execa } from 'execa';
 import { errorText } from '../../core/error-text.ts';
 import { UsageError } from '../../core/errors.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { Stream } from '../../core/random.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { parseSeed } from '../../plan/settings/value-types.ts';
@@ -23,6 +24,10 @@ import { type Cost, callsText, countWithin, cpuText, isLoss, scoreText } from '.
 const checkout = fileURLToPath(new URL('../../../../', import.meta.url));
 const bench = join(checkout, 'harness/bench');
 const system = ['--system', './store.mjs'];
+/** A rerun comes after the finding, and would only make the benchmark slower. */
+const withoutRerun = ['--without', 'rerun'];
+/** Each bug gets its own first seed. With the same one, the bugs of a store would all meet the same lucky or unlucky trials. */
+const maxSeed = 1_000_000;
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
@@ -43,7 +48,7 @@ function readOptions(): Options {
       only: { type: 'string' },
       cpu: { type: 'string', default: '150s' },
       calls: { type: 'string', default: '1000000' },
-      seed: { type: 'string', default: String(randomInt(1, 1_000_000)) },
+      seed: { type: 'string', default: String(randomInt(1, maxSeed)) },
       against: { type: 'string' },
       prove: { type: 'boolean', default: false },
     },
@@ -79,10 +84,13 @@ async function measure(bug: Bug, label: string, root: string, options: Options):
   await bug.setUp(directory);
   let finding = '';
   const { found, cpuMs, calls, printedCpuMs, trials, others } = await runCampaign(
-    { system: [...system, ...bug.flags], bugs: [{ number: 1, about: 'any violation', matches: () => true }] },
+    {
+      system: [...system, ...bug.flags, ...withoutRerun],
+      bugs: [{ number: 1, about: 'any violation', matches: () => true }],
+    },
     {
       tool: tools.get(label) as string,
-      firstSeed,
+      firstSeed: Stream.of(firstSeed).fork(bug.name).integer(0, maxSeed) + 1,
       directory,
       env: bug.env,
       budgetMs: budget.cpuMs,
