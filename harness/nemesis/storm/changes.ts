@@ -18,6 +18,8 @@ export class Changes {
   open: Call | undefined;
   /** A node has been removed, or may have been. */
   isShrunk = false;
+  /** The members have changed since the nodes' lists were compared. */
+  #isUncompared = false;
   readonly #underway: ReadonlySet<string>;
   readonly #make: Make;
 
@@ -57,9 +59,17 @@ export class Changes {
     if (this.isShrunk) await this.#collect({ f: 'grow', value: 'patient' });
   }
 
+  /** Needs a calm cluster. A grow that has nothing to add compares the nodes' lists, and a majority owes no write until they agree. */
+  async compareMembers(): Promise<void> {
+    if (!this.#isUncompared || this.open !== undefined) return;
+    await this.#collect({ f: 'grow' });
+    this.#isUncompared = this.isShrunk;
+  }
+
   async #collect(call: Call): Promise<void> {
     this.open = undefined;
     const outcome = await this.#make([call]);
+    this.#isUncompared ||= call.f === 'grow';
     if (call.f === 'grow') this.isShrunk = outcome?.status !== 'applied' && outcome?.reason !== noneRemoved;
     const [, heal] = [stormCalls.transfer, stormCalls.snapshot].find(([f]) => f === call.f) ?? [];
     if (heal !== undefined) await this.#make([{ f: heal }]);

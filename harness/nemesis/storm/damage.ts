@@ -39,6 +39,17 @@ export function isolate(nodes: readonly NodeName[], node: NodeName, random: Rand
   return components([[node, ...others.slice(0, companions)], others.slice(companions)]);
 }
 
+/** Cuts off as many nodes as the cluster can spare, so that a write needs all the others. */
+export function isolateMinority(
+  nodes: readonly NodeName[],
+  needed: readonly NodeName[],
+  random: Random,
+): Grudge {
+  const spare = random.shuffle(nodes.filter((node) => !needed.includes(node)));
+  const minority = spare.slice(0, Math.ceil(nodes.length / 2) - 1);
+  return components([minority, nodes.filter((node) => !minority.includes(node))]);
+}
+
 /** Takes a minority away, and leaves the other nodes healthy and connected. */
 export function drawLastDamage(
   nodes: readonly NodeName[],

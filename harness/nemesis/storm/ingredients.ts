@@ -3,6 +3,7 @@
 
 import type { Random } from '../../core/random.ts';
 import type { Conditions } from '../../facts/storm-conditions.ts';
+import { pickWeighted } from '../../generator/parallel.ts';
 import { type StormFault, slowdownFaults } from './storm-faults.ts';
 
 export interface Ingredients {
@@ -24,22 +25,19 @@ const shares: Readonly<Partial<Record<StormFault, number>>> = {
   hold: 1 / 2,
   clock: 1 / 2,
 };
-/** Rounds make their own calls, so most storms need few others. */
-const paces = [
-  'steady',
-  'light',
-  'light',
-  'bursts',
-  'idle',
-  'idle',
-  'idle',
-  'idle',
-  'idle',
-  'reads',
-  'turns',
-] as const;
-/** Most bugs need only one or two faults at the right moments (Burckhardt et al., "A Randomized Scheduler…", ASPLOS 2010). */
-const depthChoices = [[1], [1, 1, 2], [1, 1, 2], [1, 2, 4]];
+/** By pace, its share of the storms. Rounds make their own calls, so most storms need few others. */
+const paces = { idle: 10, light: 2, steady: 1, bursts: 1, reads: 1, turns: 1 } as const;
+/**
+ * Most bugs need only one or two faults at the right moments (Burckhardt et al., "A Randomized Scheduler…", ASPLOS 2010). Many need none,
+ * and a round without one costs no election.
+ */
+const depthChoices = [
+  [0, 0, 0, 1],
+  [0, 0, 1],
+  [0, 1, 1, 2],
+  [1, 1, 2],
+  [0, 1, 2, 4],
+];
 const slowdownShare = 1 / 4;
 
 /** `unused` are the faults that the run has yet to inject. They come first, so that a short run has them all. */
@@ -57,11 +55,22 @@ export function drawIngredients(
   const striking = (faults.includes('partition') ? drawn : others).filter(
     (fault) => fault !== 'reset' || !slowdown.includes('delay'),
   );
+  const allowed = (Object.keys(paces) as readonly Conditions['clients'][]).filter(
+    // Most rounds need writes.
+    (pace) => unused.length === 0 || (pace !== 'reads' && pace !== 'turns'),
+  );
+  const clients =
+    allowed[
+      pickWeighted(
+        allowed.map((pace) => paces[pace]),
+        random.next(),
+      )
+    ] ?? 'idle';
   return {
-    clients: random.pick(paces),
+    clients,
     faults: [...striking, ...slowdown],
-    // A slow cluster gets through few rounds.
-    length: slowdown.length > 0 ? 6 : 12 + random.integer(12),
-    depths: random.pick(depthChoices),
+    // A slow cluster gets through few rounds, and a busy one through few for their cost.
+    length: slowdown.length > 0 || clients !== 'idle' ? 6 : 12 + random.integer(12),
+    depths: unused.length > 0 ? [1] : random.pick(depthChoices),
   };
 }

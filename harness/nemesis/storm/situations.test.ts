@@ -29,7 +29,7 @@ it('gives a rare message many times the chance of a common one', () => {
 it('lowers the chance with each strike, but only in the same phase', () => {
   const situations = seasoned();
   const first = situations.see(snapshot);
-  situations.noteStrike(first);
+  situations.noteStrike({ ...snapshot, ...first });
   const chanceIn = (phase: string) => (situations.beginPhase(phase), situations.see(snapshot).chance);
   expect(chanceIn('failover')).toBeLessThan(0.7 * first.chance);
   expect(chanceIn('catch-up')).toBeCloseTo(first.chance);
@@ -45,4 +45,27 @@ it.each([
   [{ isUnsynced: true }, true],
 ])('whether an acknowledgment with %j is suspect: %s', (exact, isSuspect) => {
   expect(seasoned().see(acknowledgment(exact))).toMatchObject({ purpose: 'promise', isSuspect });
+});
+
+it('suspects a sync that follows such an acknowledgment, unless new entries explain it', () => {
+  const sync = { node: 'n1', event: 'sync', exact: { kind: 'sync', diskSites: '40' } } as Moment;
+  const append = { ...sent('append', { type: 'append', term: 1, entries: [] }), node: 'n2', to: 'n1' };
+  const isSuspectAfter = (...moments: Moment[]) => {
+    const situations = seasoned();
+    for (const moment of moments) situations.see(moment);
+    return situations.see(sync).isSuspect;
+  };
+  expect(isSuspectAfter(acknowledgment({ diskSites: '0' }))).toBe(true);
+  expect(isSuspectAfter(acknowledgment({ diskSites: '0' }), append)).toBe(false);
+  expect(isSuspectAfter(acknowledgment({}))).toBe(false);
+});
+
+it('seldom strikes at a kind that a calm cluster has too', () => {
+  const situations = seasoned();
+  const forwarded = sent('message', { type: 'other' });
+  situations.isCalm = true;
+  situations.see(forwarded);
+  situations.isCalm = false;
+  situations.beginPhase('return');
+  expect(situations.see(snapshot).chance).toBeGreaterThan(5 * situations.see(forwarded).chance);
 });

@@ -50,6 +50,15 @@ export class StormCalls {
     return calls;
   }
 
+  get isDamaged(): boolean {
+    return (this.damage.grudge ?? this.damage.stopped) !== undefined || this.holding.size > 0;
+  }
+
+  /** The calls that end all damage. The caller must make them. */
+  heal(): readonly Call[] {
+    return [...this.replace({}), ...this.release()];
+  }
+
   /** The call that delivers the held messages of these senders, if there are any. The caller must make it. */
   release(senders: readonly NodeName[] = [...this.holding]): readonly Call[] {
     for (const sender of senders) this.holding.delete(sender);

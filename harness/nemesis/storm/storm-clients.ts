@@ -48,7 +48,7 @@ interface Pace {
 
 const burstSize = 12;
 /** Calls cost as much CPU time as all else, and a storm makes its own when they matter. */
-const maxCallsPerElection = { steady: Infinity, turns: Infinity, bursts: 8, light: 4, reads: 4, idle: 1 };
+const maxCallsPerElection = { steady: Infinity, turns: Infinity, bursts: 8, light: 4, reads: 4, idle: 1 / 4 };
 
 /** Takes the place of `stagger`, and needs the events of all threads. */
 export function pacedByStorms(options: ClientOptions): Wrapper {

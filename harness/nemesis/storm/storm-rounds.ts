@@ -1,19 +1,17 @@
 // The rounds of one storm. Each provokes a part of the protocol that a calm cluster never runs, lets a few strikes hit it, and then
-// leaves the majority alone until it serves.
+// leaves the majority alone until it serves. Its damage stays in force for the next. Rounds prefer the node that was struck last, since
+// what has gone wrong in it shows only once it is needed, restarts or leads.
 
+import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
-import { pickWeighted } from '../../generator/parallel.ts';
 import { nodeNames } from '../fault-context.ts';
-import { leavesMajority, nodesAway } from './damage.ts';
+import { isolateMinority, leavesMajority, nodesAway } from './damage.ts';
 import type { Ingredients } from './ingredients.ts';
-import type { StormFault } from './storm-faults.ts';
+import { type RoundKind, roundKinds } from './round-order.ts';
 import { type StormRun, Striker } from './striker.ts';
 
-/** By kind of round, how often it comes. The last three need the fault of their name. */
-const weights = { deposal: 3, chase: 2, lag: 3, transfer: 4, membership: 1.5, snapshot: 0.5 } as const;
-
-type Kind = keyof typeof weights;
+const requests = ['transfer', 'membership', 'snapshot'] as const;
 
 /** In elections. */
 const maxWriteWait = 4;
@@ -22,11 +20,13 @@ const attemptsPerElection = 2;
 const maxOwedRounds = 5;
 const maxChased = 4;
 /** Small thresholds make that enough for a snapshot, and for several batches. */
-const missedWrites = { min: 16, max: 80 };
-/** The share of the changes that find a node away, and of the rounds that leave their damage to the next. */
-const damagedShare = 1 / 3;
-const unhealedShare = 1 / 5;
-const cutOffShare = 1 / 2;
+const manyWrites = { min: 16, max: 80 };
+/** A strike ends the damage that is in force, so only this share of the requests under damage are struck. */
+const struckShare = 1 / 3;
+/** Changes of members take these in turn. With `cut-off`, an isolated leader is asked for a removal that it cannot commit. */
+const removals = ['absent', 'leader', 'cut-off', 'absent', 'cut-off', 'leader', 'any'] as const;
+/** From this size on, a cluster can replace a member while another is away. */
+const minNodesToSpareTwo = 5;
 
 export class StormRounds {
   readonly #run: StormRun;
@@ -43,41 +43,54 @@ export class StormRounds {
     this.#striker = new Striker(run, ingredients, random);
   }
 
-  /** Resolves to false if a healthy majority has not served. The storm must end then, since the next strike could free a node that is stuck. */
-  async play(): Promise<boolean> {
-    const { calls, changes } = this.#run;
-    const kind = this.#chooseKind();
-    if (kind === 'deposal' || kind === 'chase') await this.#depose(kind === 'chase');
-    else if (kind === 'lag') await this.#lag();
-    else if (kind === 'membership') await this.#changeMembers();
-    else await this.#request(kind);
-    if (!(await this.#settle())) return false;
-    await changes.collectIfDone();
-    if (this.#random.next() < unhealedShare) return true;
-    const heals = [...calls.replace({}), ...calls.release()];
-    if (heals.length === 0) return true;
-    this.#arm(kind === 'lag' ? 'catch-up' : 'return');
-    await calls.make(heals);
-    await this.#striker.watchUntilQuiet();
-    return this.#settle();
+  /** Shows which kinds of moments are ordinary. */
+  async sampleCalm(): Promise<void> {
+    const { calls, watch, stage, electionMs } = this.#run;
+    const pauseMs = Math.ceil(electionMs / 8);
+    await stage.sleep(pauseMs);
+    watch.situations.isCalm = true;
+    for (const node of this.#nodes) {
+      await calls.make(this.#striker.burst(node, 2, true));
+      await stage.sleep(pauseMs);
+    }
+    watch.situations.isCalm = false;
   }
 
-  /** Most likely the one that is furthest behind its share. */
-  #chooseKind(): Kind {
-    const { rounds, calls, changes } = this.#run;
+  /** Resolves to false if a healthy majority has not served. The storm must end then, since the next strike could free a node that is stuck. */
+  async play(): Promise<boolean> {
+    const { calls, changes, order } = this.#run;
+    const [last, kind, before] = [order.last, this.#chooseKind(), calls.damage];
+    this.#striker.strikesLeft = 0;
+    if (kind === 'deposal' || kind === 'chase') await this.#depose(kind === 'chase');
+    else if (kind === 'lag')
+      await this.#striker.strikeAmidWrites(this.#striker.otherThan(await this.#leader()), 'lag');
+    else if (kind === 'writes') await this.#writeMany();
+    else if (kind === 'restart') await this.#restart();
+    else if (kind === 'membership') await this.#changeMembers();
+    else if (kind === 'return') await this.#return(last === 'writes' || last === 'snapshot');
+    else await this.#request(kind);
+    // A log that a snapshot has just emptied is a case of its own.
+    const needsWrite = kind !== 'snapshot' || calls.damage !== before;
+    if (needsWrite && !(await this.#settle())) return false;
+    await changes.collectIfDone();
+    if (!calls.isDamaged) await changes.compareMembers();
+    return kind !== 'return' || this.#relyOnSubject();
+  }
+
+  #chooseKind(): RoundKind {
+    const { order, calls, changes } = this.#run;
     const { faults, clients } = this.#ingredients;
-    const mayRequest = (fault: StormFault): boolean => faults.includes(fault) && changes.open === undefined;
-    const requests = (['transfer', 'membership', 'snapshot'] as const).filter(mayRequest);
+    const isPossible = (kind: RoundKind): boolean => {
+      if (kind === 'writes') return clients !== 'reads' && clients !== 'turns';
+      if (kind === 'restart') return faults.includes('kill') || faults.includes('power');
+      return requests.every(
+        (fault) => fault !== kind || (faults.includes(fault) && changes.open === undefined),
+      );
+    };
     const owed = requests.filter(
-      (fault) => calls.unused.includes(fault) && (rounds.get(fault) ?? 0) < maxOwedRounds,
+      (fault) => isPossible(fault) && calls.unused.includes(fault) && order.countOf(fault) < maxOwedRounds,
     );
-    const lags = clients === 'reads' || clients === 'turns' ? [] : (['lag'] as const);
-    const kinds =
-      owed.length > 0 && rounds.size > 0 ? owed : (['deposal', 'chase', ...lags, ...requests] as const);
-    const needs = kinds.map((kind) => (weights[kind] / (1 + (rounds.get(kind) ?? 0))) ** 2);
-    const kind = kinds[pickWeighted(needs, this.#random.next())] ?? 'deposal';
-    rounds.set(kind, (rounds.get(kind) ?? 0) + 1);
-    return kind;
+    return order.next(roundKinds.filter(isPossible), owed, calls.isDamaged, this.#random);
   }
 
   /** What follows may be struck. */
@@ -89,65 +102,107 @@ export class StormRounds {
   /** In a chase, each successor is deposed too, right after its election. Many thus never commit, and logs diverge. */
   async #depose(isChase: boolean): Promise<void> {
     const { stage, electionMs } = this.#run;
-    this.#striker.strikesLeft = 0;
-    await this.#striker.takeAway(await this.#leader(), 'deposal');
+    await this.#striker.strikeAmidWrites(await this.#leader(), 'deposal');
     for (let left = isChase ? 1 + this.#random.integer(maxChased) : 0; left > 0; left--) {
       await this.#striker.watchUntil(stage.sleep(2 * electionMs));
-      await this.#striker.takeAway(await this.#leader(), 'deposal');
+      await this.#striker.strikeAmidWrites(await this.#leader(), 'deposal');
     }
     this.#arm('failover');
     // A write would make the old leader's peers the only ones that can win.
     await this.#striker.watchUntil(stage.sleep(2 * electionMs));
   }
 
-  /** A follower misses many writes, and catches up once the round heals it. */
-  async #lag(): Promise<void> {
+  async #writeMany(): Promise<void> {
     const { calls, electionMs } = this.#run;
-    const leader = await this.#leader();
-    this.#striker.strikesLeft = 0;
-    await this.#striker.takeAway(this.#striker.otherThan(leader), 'lag');
-    const writes = missedWrites.min + this.#random.integer(missedWrites.max - missedWrites.min);
-    await calls.make(this.#striker.burst(leader, writes));
+    const writes = manyWrites.min + this.#random.integer(manyWrites.max - manyWrites.min);
+    await calls.make(this.#striker.burst(await this.#leader(), writes));
     for (let left = writes; left > 0 && (await calls.awaitWrite(Math.ceil(electionMs / 2)));) left--;
   }
 
-  /** Some requests find the leader or the transfer's target away, and so can never finish. */
+  async #restart(): Promise<void> {
+    const { damage, isDamaged } = this.#run.calls;
+    const { subject } = this.#striker;
+    await this.#striker.strikeAmidWrites(
+      subject === damage.stopped?.node ? await this.#leader() : subject,
+      'restart',
+    );
+    if (!isDamaged) this.#arm('restart');
+  }
+
+  /** A long catch-up is rare, and takes many writes to set up, so it is always struck. */
+  async #return(isFarBehind: boolean): Promise<void> {
+    const { calls } = this.#run;
+    this.#arm(isFarBehind ? 'catch-up' : 'return');
+    if (isFarBehind) this.#striker.strikesLeft ||= 1;
+    await calls.make(calls.heal());
+    await this.#striker.watchUntilQuiet();
+  }
+
+  /** The majority serves without a follower that is stuck, and the next leader would free it. So one write must go through it. */
+  async #relyOnSubject(): Promise<boolean> {
+    const { calls, changes } = this.#run;
+    const { faults, clients } = this.#ingredients;
+    if (calls.isDamaged || changes.isShrunk || clients === 'reads' || !faults.includes('partition'))
+      return true;
+    const grudge = isolateMinority(this.#nodes, [await this.#leader(), this.#striker.subject], this.#random);
+    await calls.make(calls.replace({ grudge }));
+    if (!(await this.#settle())) return false;
+    if (calls.damage.grudge === grudge) await calls.make(calls.replace({}));
+    return true;
+  }
+
+  /** A transfer to a node that is cut off can never finish. */
   async #request(fault: 'transfer' | 'snapshot'): Promise<void> {
-    const { context, calls, changes, rounds, stage, electionMs } = this.#run;
-    const leader = await this.#leader();
-    const follower = this.#striker.otherThan(leader);
-    const isOverdue = calls.unused.includes(fault) && (rounds.get(fault) ?? 0) > 2;
-    const isDamaged = fault === 'transfer' && !isOverdue && this.#random.next() < damagedShare;
-    if (isDamaged) {
-      await this.#striker.takeAway(this.#random.pick([leader, follower]), 'absence');
-      await calls.make(this.#striker.burst(leader, 1));
-      await stage.sleep(1 + this.#random.integer(electionMs));
-    }
-    this.#arm(fault);
-    if (isDamaged || isOverdue) this.#striker.strikesLeft = 0;
-    const target = fault === 'transfer' ? [follower] : this.#random.pick(['primaries', 'one', 'all']);
+    const { context, calls, changes, order } = this.#run;
+    const [leader, { subject }] = [await this.#leader(), this.#striker];
+    const isOverdue = calls.unused.includes(fault) && order.countOf(fault) > 2;
+    this.#armUnlessDamaged(fault);
+    const handsOver = fault === 'transfer' && !calls.isDamaged;
+    // The strike costs no further election, since a transfer has one anyway.
+    if (handsOver) this.#striker.strikesLeft ||= 1;
+    if (isOverdue) this.#striker.strikesLeft = 0;
+    const stopped = calls.damage.stopped?.node;
+    const candidates = this.#nodes.filter((node) => node !== leader && node !== stopped);
+    const successor = candidates.includes(subject) ? subject : this.#random.pick(candidates);
+    const target = fault === 'transfer' ? [successor] : this.#random.pick(['all', 'all', [successor]]);
+    if (handsOver) this.#striker.subject = this.#striker.otherThan(successor);
     await calls.make([changes.begin(fault, target)]);
     await this.#striker.watchUntilQuiet(() => context.underway.size === 0);
   }
 
-  /** A node leaves and rejoins. In between, the others may have no node to spare. */
+  #armUnlessDamaged(phase: string): void {
+    this.#arm(phase);
+    if (this.#run.calls.isDamaged && this.#random.next() >= struckShare) this.#striker.strikesLeft = 0;
+  }
+
+  /** A node leaves and rejoins. A node that is away may be the one, and a large cluster may do without it meanwhile. */
   async #changeMembers(): Promise<void> {
-    const { calls, changes } = this.#run;
-    const strikeDuring = async (target?: string): Promise<void> => {
-      this.#arm('membership');
+    const { context, calls, changes, order } = this.#run;
+    const [absence, removal] = [calls.damage, removals[order.countOf('membership') % removals.length]];
+    const [away, ...others] = nodesAway(this.#nodes, absence);
+    const canSpare = others.length === 0 && this.#nodes.length >= minNodesToSpareTwo;
+    const mayStayAway = away !== undefined && canSpare && removal !== 'cut-off';
+    const removesAbsent =
+      removal === 'absent' && away !== undefined && !canSpare && absence.stopped === undefined;
+    const strikeDuring = async (target?: Json): Promise<void> => {
+      this.#armUnlessDamaged('membership');
       await calls.make([
         changes.begin('membership', target),
         ...this.#striker.burst(await this.#leader(), 2),
       ]);
       await this.#striker.watchUntilQuiet();
       await this.#settle();
-      await calls.make([...calls.replace({}), ...calls.release()]);
+      if (!mayStayAway || calls.damage !== absence || context.underway.size > 0)
+        await calls.make(calls.heal());
       await changes.collect();
     };
-    await calls.make([...calls.replace({}), ...calls.release()]);
-    if (!changes.isShrunk && this.#random.next() < cutOffShare) await changes.shrinkCutOff(this.#random);
-    if (!changes.isShrunk) await strikeDuring(this.#random.pick(['primaries', 'one', 'one']));
+    if (!mayStayAway && !removesAbsent) await calls.make(calls.heal());
+    if (!changes.isShrunk && removal === 'cut-off') await changes.shrinkCutOff(this.#random);
+    const present = this.#nodes.filter((node) => node !== away);
+    if (!changes.isShrunk)
+      await strikeDuring(removesAbsent ? [away] : removal === 'leader' ? 'primaries' : present);
     if (changes.isShrunk) await strikeDuring();
+    if (changes.isShrunk) await calls.make(calls.heal());
     await changes.finish();
   }
 

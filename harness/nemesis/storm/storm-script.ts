@@ -10,6 +10,7 @@ import type { FaultStage } from '../nemesis.ts';
 import { Changes } from './changes.ts';
 import { cutFromOtherRoles, drawLastDamage } from './damage.ts';
 import { drawIngredients, type Ingredients } from './ingredients.ts';
+import { RoundOrder } from './round-order.ts';
 import { StormCalls } from './storm-calls.ts';
 import { type StormFault, slowdownFaults, stormCalls } from './storm-faults.ts';
 import { StormRounds } from './storm-rounds.ts';
@@ -46,7 +47,6 @@ export async function runStorms(
   const changes = new Changes(context.underway, (some) => calls.make(some));
   const nodes = nodeNames(context.environment);
   using watch = new StormWatch(context.triggers, stage, nodes);
-  const rounds = new Map<string, number>();
   const run = {
     context,
     stage,
@@ -56,13 +56,12 @@ export async function runStorms(
     changes,
     watch,
     chooser: new StrikeChooser(),
-    rounds,
+    order: new RoundOrder(),
   };
   const endMs = stage.nowMs() + lengthMs;
   for (let number = 0, extras = 0; extras <= maxExtraStorms; number++) {
     const random = context.stream.fork('nemesis/storm').fork(number).source();
     const ingredients = drawIngredients(faults, calls.unused, random);
-    const changesBefore = rounds.get('membership');
     const fullEndMs = stage.nowMs() + ingredients.length * electionMs;
     await runStorm(
       run,
@@ -72,8 +71,7 @@ export async function runStorms(
     );
     const hasServed = changes.isShrunk || (await calls.awaitWrite(majorityTimeoutMs));
     await calls.make(calls.replace({}));
-    // Outside a storm, a grow first compares the nodes' lists of members.
-    if (rounds.get('membership') !== changesBefore) await calls.make([{ f: 'grow' }]);
+    await changes.compareMembers();
     await stage.sleep(Math.ceil(electionMs / 4));
     // Further strikes would only put off the verdict on a store that serves nothing. But a run without all of its faults would be unknown.
     const mayEnd = !hasServed && maxStallMs !== undefined && calls.unused.length === 0;
@@ -98,6 +96,7 @@ async function runStorm(
     ...slowed.map((fault) => slowDown(fault, nodes)),
   ]);
   const rounds = new StormRounds(run, ingredients, random);
+  if (run.order.last === undefined) await rounds.sampleCalm();
   let isServing = true;
   while (isServing && stage.nowMs() < endMs) isServing = await rounds.play();
   await calls.make([...calls.release(), ...slowed.map((fault) => ({ f: stormCalls[fault][1] }))]);

@@ -9,7 +9,9 @@ import { type FaultContext, nodeNames } from '../fault-context.ts';
 import type { FaultStage } from '../nemesis.ts';
 import { sidesOf } from '../triggers/moment.ts';
 import type { Changes } from './changes.ts';
+import { nodesAway } from './damage.ts';
 import type { Ingredients } from './ingredients.ts';
+import type { RoundOrder } from './round-order.ts';
 import type { StormCalls } from './storm-calls.ts';
 import type { SeenMoment, StormWatch } from './storm-watch.ts';
 import type { Purpose, StrikeChooser } from './strikes.ts';
@@ -24,24 +26,27 @@ export interface StormRun {
   readonly changes: Changes;
   readonly watch: StormWatch;
   readonly chooser: StrikeChooser;
-  /** By kind, how many rounds it has had. */
-  readonly rounds: Map<string, number>;
+  readonly order: RoundOrder;
 }
 
 /** In elections. */
 const quietTime = 1 / 2;
+const looksPerQuietTime = 4;
 const maxMomentWait = 1 / 2;
-/** A node is taken away at one of this many moments, which are those of about one write. */
+/** A node is struck at one of this many moments, which are those of about one write. */
 const momentsPerWrite = 8;
-const writesInFlight = [0, 0, 1, 2, 4, 4];
+/** Without any, the nodes' logs stay equal, so that each of them can be elected. */
+const writesInFlight = [0, 0, 0, 1, 2, 4, 4];
 /** At each strike, for each sender. */
 const releaseShare = 1 / 3;
-/** A leader that is cut off is left with entries that nobody else has, or else with a log like the others'. */
-const writesWhileAway = [0, 0, 1, 2, 3];
+/** A leader that is cut off is left with entries that nobody else has. */
+const writesWhileAway = [0, 0, 1, 2, 4];
 
 export class Striker {
   /** How many more strikes at rare moments the round allows. */
   strikesLeft = 0;
+  /** The node that was last taken away, or else struck. */
+  subject: NodeName;
   readonly #run: StormRun;
   readonly #ingredients: Ingredients;
   readonly #random: Random;
@@ -52,6 +57,7 @@ export class Striker {
     this.#ingredients = ingredients;
     this.#random = random;
     this.#nodes = nodeNames(run.context.environment);
+    this.subject = random.pick(this.#nodes);
   }
 
   /** Resolves at the end, at a strike, or at an election. A new leader gets calls at once, which may find it before its first commit. */
@@ -80,24 +86,25 @@ export class Striker {
   /** Resolves once nothing new has happened for a while. */
   async watchUntilQuiet(isDone = (): boolean => false): Promise<void> {
     const { stage, electionMs, watch } = this.#run;
-    for (let isNew = true; isNew && !isDone();) {
+    const lookMs = Math.ceil((quietTime * electionMs) / looksPerQuietTime);
+    for (let quietLooks = 0; quietLooks < looksPerQuietTime && !isDone();) {
       const before = watch.situations.kindsInPhase;
-      const end = await this.watchUntil(stage.sleep(Math.ceil(quietTime * electionMs)));
+      const end = await this.watchUntil(stage.sleep(lookMs));
       // After its last strike, the round is left to `settle`.
       if (end === 'struck' && this.strikesLeft === 0) return;
-      isNew = end === 'struck' || watch.situations.kindsInPhase > before;
+      quietLooks = end === 'struck' || watch.situations.kindsInPhase > before ? 0 : quietLooks + 1;
     }
   }
 
-  /** Takes the node away in the middle of some writes. */
-  async takeAway(node: NodeName, purpose: 'deposal' | 'lag' | 'absence'): Promise<void> {
+  async strikeAmidWrites(node: NodeName, purpose: 'deposal' | 'lag' | 'restart'): Promise<void> {
     const { watch, calls, stage, electionMs } = this.#run;
     const client = this.#random.pick(this.#nodes);
-    await calls.make(this.burst(client, this.#random.pick(writesInFlight)));
+    const writes = this.#random.pick(writesInFlight);
+    await calls.make(this.burst(client, writes));
     const isDue = ({ exact }: SeenMoment): boolean =>
       !exact?.isCut && this.#random.integer(momentsPerWrite) === 0;
     const moment = await watch.next(isDue, stage.sleep(Math.ceil(maxMomentWait * electionMs)));
-    await this.#strike(moment, node, purpose);
+    await this.#strike(moment, node, purpose, writes === 0);
   }
 
   /** Clients follow the history, so that a list of the same calls gets the same load. */
@@ -113,7 +120,12 @@ export class Striker {
   }
 
   /** Resolves to whether any strike was possible. */
-  async #strike(moment: SeenMoment | undefined, node: NodeName, purpose: Purpose): Promise<boolean> {
+  async #strike(
+    moment: SeenMoment | undefined,
+    node: NodeName,
+    purpose: Purpose,
+    isQuiet = false,
+  ): Promise<boolean> {
     const { context, calls, chooser, watch, stage, electionMs } = this.#run;
     const [nodes, random] = [this.#nodes, this.#random];
     const isTest = purpose === 'promise' && moment?.isSuspect === true;
@@ -134,8 +146,10 @@ export class Striker {
     const replacing = strike?.damage === undefined ? [] : calls.replace(strike.damage);
     const own = [...replacing, ...(strike?.calls ?? [])];
     if (choice === undefined || own.length === 0) return false;
+    this.subject = nodesAway(nodes, strike?.damage ?? {})[0] ?? strike?.victim ?? node;
     const released = calls.release([...calls.holding].filter(() => random.next() < releaseShare));
-    const bursts = replacing.length > 0 ? this.burst(node, random.pick(writesWhileAway), true) : [];
+    const bursts =
+      replacing.length > 0 ? this.burst(node, isQuiet ? 0 : random.pick(writesWhileAway), true) : [];
     await calls.make(
       [...own, ...released, ...bursts],
       moment && context.triggers.strikeAt(moment, choice.when),

@@ -25,6 +25,8 @@ export interface Strike {
   readonly damage?: Damage;
   /** They come after that. */
   readonly calls?: readonly Call[];
+  /** The node that it harms, if that is another than the one whose moment it is. */
+  readonly victim?: NodeName;
   /** The damage must last until the node campaigns. */
   readonly awaitsCampaign?: true;
 }
@@ -34,9 +36,9 @@ export interface Strike {
  * - `request`: any other message, which begins something that may be cut off.
  * - `sync`: only a crash can tell it from the message that follows it.
  * - `deposal`, `lag`: the node must be taken away, as a leader or as a follower.
- * - `absence`: it must be out of reach, but still run.
+ * - `restart`: it must recover from its disk, and the damage must stay.
  */
-const purposes = ['promise', 'request', 'sync', 'deposal', 'lag', 'absence'] as const;
+const purposes = ['promise', 'request', 'sync', 'deposal', 'lag', 'restart'] as const;
 
 export type Purpose = (typeof purposes)[number];
 
@@ -86,9 +88,9 @@ const resetOf = (node: NodeName, peers: readonly NodeName[]): readonly Call[] =>
   { f: 'stop-reset' },
 ];
 
-/** The weights are for a promise, a request, a sync, a deposal, a lag and an absence. */
+/** The weights are for a promise, a request, a sync, a deposal, a lag and a restart. */
 const strikeKinds: readonly StrikeKind[] = [
-  isolation([2, 10, 0, 10, 4, 3], [], () => []),
+  isolation([2, 10, 0, 10, 6, 0], [], () => []),
   // The leader overstays its lease, and the others stop honoring it early.
   isolation([0, 1, 0, 8, 0, 0], ['clock'], (aim) => [
     { f: 'bump-clock', value: { targets: [aim.node], byMs: -leaseJumpMs } },
@@ -103,7 +105,7 @@ const strikeKinds: readonly StrikeKind[] = [
   cut([0.5, 0.5, 0, 1, 0, 0], ({ nodes, node }) => oneWay(nodes, [node], 'mute')),
   // It heals, so that what the cut has held back arrives in the middle of a step.
   { needs: [], weights: [1, 2, 0, 0, 0, 0], draw: () => ({ damage: {} }) },
-  stop([1, 3, 0, 3, 1, 0.1], 'pause'),
+  stop([1, 3, 0, 3, 1, 0], 'pause'),
   stop([1, 1, 1, 2, 4, 0], 'kill'),
   stop([1, 1, 1, 2, 4, 0], 'power'),
   // Its peer is cut off too, so that an election comes before anything can repair the node.
@@ -127,24 +129,25 @@ const strikeKinds: readonly StrikeKind[] = [
   },
   {
     needs: ['power'],
-    weights: [0, 4, 0, 0, 0, 0],
-    draw: ({ peer }) => ({ calls: restart('power', [peer]) }),
+    weights: [0, 7, 0, 0, 0, 0],
+    draw: ({ peer }) => ({ calls: restart('power', [peer]), victim: peer }),
   },
   {
     needs: ['power'],
-    weights: [6, 1, 6, 0, 0, 0],
+    weights: [6, 1, 6, 0, 0, 4],
     draw: ({ node }) => ({ calls: restart('power', [node]) }),
   },
-  { needs: ['kill'], weights: [3, 1, 3, 0, 0, 0], draw: ({ node }) => ({ calls: restart('kill', [node]) }) },
+  { needs: ['kill'], weights: [3, 1, 3, 0, 0, 2], draw: ({ node }) => ({ calls: restart('kill', [node]) }) },
   // Only if all crash is data lost that none has synced.
   {
     needs: ['power'],
-    weights: [1, 0.5, 2, 0, 0, 0],
+    weights: [1, 0.5, 2, 0, 0, 4],
     draw: ({ nodes }) => ({ calls: restart('power', nodes) }),
   },
+  { needs: ['kill'], weights: [0, 0, 0, 0, 0, 2], draw: ({ nodes }) => ({ calls: restart('kill', nodes) }) },
   {
     needs: ['reset'],
-    weights: [2, 3, 0, 0, 0, 0],
+    weights: [2, 5, 0, 0, 0, 0],
     draw: (aim) => ({ calls: resetOf(aim.node, othersOf(aim)) }),
   },
   {
@@ -175,7 +178,7 @@ export class StrikeChooser {
     const { situation, purpose, sides, faults, preferred, hasMessage } = occasion;
     // Before a promise or a request, a strike does about the same as after the message that has caused it.
     const isAfter = (purpose === 'promise' || purpose === 'request') && random.next() < afterShare;
-    const ownSides = isAfter ? (['after'] as const) : sides;
+    const ownSides = isAfter && sides.includes('after') ? (['after'] as const) : sides;
     const possible = strikeKinds.flatMap((kind, number) => {
       const weight = kind.weights[purposes.indexOf(purpose)] ?? 0;
       if (weight === 0 || !kind.needs.every((fault) => faults.includes(fault))) return [];

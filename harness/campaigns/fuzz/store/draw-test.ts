@@ -16,7 +16,7 @@ import {
   type StoreSearch,
   type TrialConfig,
 } from './search-space.ts';
-import { stormSettings } from './storm-trial.ts';
+import { occasionalFaults, stormSettings } from './storm-trial.ts';
 
 /** The settings that a seed or the opening chooses. None of them names code or files. */
 export const drawnSettings = [
@@ -64,8 +64,8 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
   const load = drawShape(combination, stream);
   const chosen = settings.length > 0 && { settings: settings.map((entry) => entry.join('=')).join(',') };
   if (load === 'storm') {
-    // A skewed clock excuses every stall of its trial.
-    const storms = stormSettings(search, chance('skew', 1 / 5) ? 'all' : 'unskewed');
+    const isUsed = (fault: string): boolean => chance(`storm ${fault}`, occasionalFaults[fault] ?? 1);
+    const storms = stormSettings(search, { isUsed, share: 1 });
     return trialConfig(search, workload, seed, { nodes, ...storms, ...chosen });
   }
   const skippedShare = combination.isFirst ? 0 : oneOf('skipped share', [0, 0, 1 / 3, 1 / 2]);

@@ -14,8 +14,23 @@ const relativeCost = 1 / 2;
 /** Most storms have fewer. Laps keep to this rate, so a lower one would spend the trial on them. */
 const callsPerElection = 16;
 const minRate = 8;
-/** They show whether a leader's lease outlasts a skew, or a restart of its followers. */
-const leaseFaults = [stormFault, 'partition', 'clock', 'kill'];
+
+/**
+ * By fault, the share of drawn storm trials that have it. A skewed clock excuses every stall of its trial, a replaced member suspends
+ * Raft's rules for the whole group, and a slow cluster gets through few rounds.
+ */
+export const occasionalFaults: Readonly<Record<string, number>> = {
+  clock: 1 / 5,
+  membership: 1 / 2,
+  delay: 1 / 2,
+  'slow-disk': 1 / 2,
+};
+
+export interface StormKind {
+  readonly isUsed: (fault: string) => boolean;
+  /** Of the length that the store's cost allows. */
+  readonly share: number;
+}
 
 /** For `--nemesis`. */
 export function stormEntries(search: StoreSearch): readonly string[] {
@@ -24,15 +39,12 @@ export function stormEntries(search: StoreSearch): readonly string[] {
 
 export function stormSettings(
   search: StoreSearch,
-  faults: 'all' | 'unskewed' | 'leases',
+  { isUsed, share }: StormKind,
 ): Omit<SavedConfig, 'workload'> {
   const { timing = assumedTiming, checksLogs, callsPerSecond } = search;
   const electionMs = electionMsOf(search);
   const affordable = affordableMs(search) / electionMs / (callsPerSecond === undefined ? 1 : relativeCost);
-  const elections =
-    faults === 'leases' ? lengths.min : Math.max(lengths.min, Math.min(lengths.max, affordable));
-  const isUsed = (fault: string): boolean =>
-    faults === 'leases' ? leaseFaults.includes(fault) : fault !== 'clock' || faults === 'all';
+  const elections = Math.max(lengths.min, share * Math.min(lengths.max, affordable));
   const warmUpMs = Math.max(300, 5 * timing.latencyMs);
   return {
     nemesis: stormEntries(search).filter((entry) => isUsed(faultOf(entry))),

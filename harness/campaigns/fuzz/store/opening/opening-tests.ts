@@ -85,24 +85,22 @@ export function laterTests(search: OpeningSearch, { index, count }: Shard = whol
   const used = [chooseWorkload(search, firstPart(search), [])];
   const parts = laterParts.flatMap(({ script: write, number, ...part }) => {
     const script = write(search);
-    if (script.steps.length === 0 && script.hasStorms !== true) return [];
+    if (script.steps.length === 0 && script.storms === undefined) return [];
     const workload = chooseWorkload(search, script, used);
     if (script.onlyWorkload === undefined) used.push(workload);
     // Shards may measure different timings, and so leave out different parts. A part's number is the same for all.
     return (number + 1) % count === index - 1 ? { ...part, script, workload, seed: blockStart + number } : [];
   });
   const isExpensive = (search.stretch ?? 1) > 1;
-  const needsOwnCluster = ({ hasStorms, hasSmallThresholds, settings, load }: Script): boolean =>
-    hasStorms === true || hasSmallThresholds === true || settings !== undefined || load !== undefined;
+  const needsOwnCluster = ({ storms, hasSmallThresholds, settings, load }: Script): boolean =>
+    storms !== undefined || hasSmallThresholds === true || settings !== undefined || load !== undefined;
   const groups = Map.groupBy(parts, ({ seed, script }) =>
     isExpensive && !needsOwnCluster(script) ? 'shared' : seed,
   );
   return [...groups.values()].map((group) => {
     const [{ script: first, workload, seed }] = group as [(typeof parts)[number]];
     const script = { ...first, steps: group.flatMap((part) => part.script.steps) };
-    const storm = script.hasStorms
-      ? stormSettings(search, script.isSkewed ? 'leases' : 'unskewed')
-      : undefined;
+    const storm = script.storms && stormSettings(search, script.storms);
     const lengthMs = storm?.timeLimitMs ?? lengthOf(search, [defaultWarmUpMs, ...script.steps]);
     const scripts = group.map((part) => part.script);
     const config = configOf(search, script, workload, seed, storm ?? loadOf(search, scripts, lengthMs));

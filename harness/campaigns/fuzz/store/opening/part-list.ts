@@ -34,6 +34,7 @@ const isLeaderless = (search: OpeningSearch): boolean => isCluster(search) && se
 /** Those that have found the most bugs for their CPU time come first. */
 export const laterParts: readonly Part[] = [
   { number: 24, name: 'storms', script: parts.storms },
+  { number: 41, name: 'changing members', script: parts.memberStorms },
   { number: 40, name: 'leases', script: parts.skewedStorms },
   {
     number: 38,

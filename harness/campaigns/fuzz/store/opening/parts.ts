@@ -7,6 +7,7 @@ import { smallestOf } from '../draw-combination.ts';
 import { affordableMs, assumedTiming } from '../draw-load.ts';
 import type { DrawnSettings } from '../draw-test.ts';
 import { isPacedByUser } from '../search-space.ts';
+import { occasionalFaults, type StormKind } from '../storm-trial.ts';
 import { canHaveTheme, stormFaults } from '../trial-themes.ts';
 import {
   type Aim,
@@ -38,9 +39,7 @@ export interface Script {
   /** Empty if the system or the user's flags do not allow the part. */
   readonly steps: readonly Step[];
   /** Storms take the place of the steps. */
-  readonly hasStorms?: boolean;
-  /** They are short, and have only the faults that test a lease. */
-  readonly isSkewed?: boolean;
+  readonly storms?: StormKind;
   /** The workloads that show its bugs soonest, the best first. */
   readonly workloads?: readonly string[];
   /** It needs this workload, which does not count as that workload's turn. */
@@ -173,15 +172,30 @@ function stormsStrikeWith(search: OpeningSearch, faults: readonly string[]): boo
   return hasStorms(search) && stormFaults(search).some((fault) => faults.includes(fault));
 }
 
-/** Small thresholds make for many snapshots. */
-export function storms(search: OpeningSearch): Script {
-  return { steps: [], hasStorms: hasStorms(search), workloads: ['register', 'kv'], hasSmallThresholds: true };
+function stormsWith(search: OpeningSearch, needed: string, kind: StormKind): Script {
+  const isPossible = hasStorms(search) && stormFaults(search).includes(needed);
+  return { steps: [], ...(isPossible && { storms: kind }), workloads: ['register', 'kv'] };
 }
 
-/** A skewed clock excuses every stall of its trial, so the other storms of the opening have none. */
+const isUsual = (fault: string): boolean => !(fault in occasionalFaults);
+
+/** Small thresholds make for many snapshots. */
+export function storms(search: OpeningSearch): Script {
+  return { ...stormsWith(search, stormFault, { isUsed: isUsual, share: 1 }), hasSmallThresholds: true };
+}
+
+/** They show whether a leader's lease outlasts a skew, or a restart of its followers. */
 export function skewedStorms(search: OpeningSearch): Script {
-  const isPossible = hasStorms(search) && stormFaults(search).includes('clock');
-  return { steps: [], hasStorms: isPossible, isSkewed: true, workloads: ['register', 'kv'] };
+  const faults = [stormFault, 'partition', 'clock', 'kill'];
+  return stormsWith(search, 'clock', { isUsed: (fault) => faults.includes(fault), share: 0 });
+}
+
+/** With the default thresholds, a change stays in the logs until a round asks for a snapshot. */
+export function memberStorms(search: OpeningSearch): Script {
+  return stormsWith(search, 'membership', {
+    isUsed: (fault) => isUsual(fault) || fault === 'membership',
+    share: 2 / 3,
+  });
 }
 
 /** Resets come first. They leave no call undecided, which could explain a duplicate. */
