@@ -6,7 +6,7 @@ import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
 import { nodeNames } from '../fault-context.ts';
-import { isolateMinority, leavesMajority, nodesAway } from './damage.ts';
+import { isolate, isolateMinority, leavesMajority, nodesAway } from './damage.ts';
 import type { Ingredients } from './ingredients.ts';
 import { type RoundKind, roundKinds } from './round-order.ts';
 import { type StormRun, Striker } from './striker.ts';
@@ -23,6 +23,8 @@ const maxChased = 4;
 const manyWrites = { min: 16, max: 80 };
 /** A strike ends the damage that is in force, so only this share of the requests under damage are struck. */
 const struckShare = 1 / 3;
+/** Of the transfers, which are asked of a leader that has just been cut off. */
+const cutOffShare = 1 / 3;
 /** Changes of members take these in turn. With `cut-off`, an isolated leader is asked for a removal that it cannot commit. */
 const removals = ['absent', 'leader', 'cut-off', 'absent', 'cut-off', 'leader', 'any'] as const;
 /** From this size on, a cluster can replace a member while another is away. */
@@ -151,11 +153,23 @@ export class StormRounds {
     return true;
   }
 
-  /** A transfer to a node that is cut off can never finish. */
+  /** It is left with an entry that nobody else has, and has yet to notice. */
+  async #cutOffUnawares(leader: NodeName): Promise<void> {
+    const { calls, stage, electionMs } = this.#run;
+    const grudge = isolate(this.#nodes, leader, this.#random);
+    await calls.make([...calls.replace({ grudge }), ...this.#striker.burst(leader, 1)]);
+    this.#striker.subject = leader;
+    await stage.sleep(1 + this.#random.integer(Math.ceil(electionMs / 2)));
+  }
+
+  /** A transfer from or to a node that is cut off can never finish. */
   async #request(fault: 'transfer' | 'snapshot'): Promise<void> {
     const { context, calls, changes, order } = this.#run;
     const [leader, { subject }] = [await this.#leader(), this.#striker];
     const isOverdue = calls.unused.includes(fault) && order.countOf(fault) > 2;
+    const mayCutOff = !calls.isDamaged && !isOverdue && this.#ingredients.faults.includes('partition');
+    if (fault === 'transfer' && mayCutOff && this.#random.next() < cutOffShare)
+      await this.#cutOffUnawares(leader);
     this.#armUnlessDamaged(fault);
     const handsOver = fault === 'transfer' && !calls.isDamaged;
     // The strike costs no further election, since a transfer has one anyway.
