@@ -10,8 +10,8 @@ import { readSet } from './bug-sets.ts';
 const faults = 'storm,partition,reset,hold,pause,kill,power,snapshot,transfer,membership';
 const settings = 'snapshotEntries=20,segmentBytes=8192,maxBatchEntries=4,maxInflight=4';
 
-/** For each 100,000 system calls, as the mean of three seeds. Each was within 13% of it. */
-const recorded = { strikes: 56, kinds: 31 };
+/** For each 100,000 system calls, as the mean of several seeds. */
+const recorded = { strikes: 56, kinds: 36 };
 
 test.skipIf(!canSimulate())('storms keep two thirds of their reach', { timeout: 600_000 }, async () => {
   await using place = await workplace();

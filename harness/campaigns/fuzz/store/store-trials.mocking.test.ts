@@ -63,14 +63,14 @@ async function runWithout(
 }
 
 it('storms strike with the other faults, and each impossible one is tried once', async () => {
-  const impossible = ['pause'];
+  const impossible = ['pause', 'kill'];
   const tests = laterTests(search);
   const { lines, ...rest } = await runWithout(impossible, tests);
   expect(rest).toEqual({ undecided: [], refused: impossible, omitted: impossible });
   expect(lines.map(({ opening }) => opening)).toEqual(tests.map(({ parts }) => parts));
   expect(lines[0]).toMatchObject({
     opening: ['storms'],
-    faults: ['storm', 'partition', 'kill'],
+    faults: ['storm', 'partition'],
   });
 });
 

@@ -27,7 +27,7 @@ describe('trials with a theme', () => {
     expect(outages).toMatchObject({ nemesis: ['kill', 'pause', 'partition', 'reset'], maxOutageMs: 45_000 });
     const [, , storms] = trials({ storm: { syncsLater: false } }, 3);
     expect(storms).toMatchObject({
-      nemesis: expect.arrayContaining(['storm', 'partition', 'reset', 'kill', 'pause']),
+      nemesis: ['storm', 'partition', 'reset', 'delay', 'kill', 'pause', 'clock'],
       nemesisIntervalMs: 2_000,
     });
     expect(retries).toMatchObject({ nemesis: ['reset'] });
