@@ -26,7 +26,6 @@ const bench = join(checkout, 'harness/bench');
 const system = ['--system', './store.mjs'];
 /** A rerun comes after the finding, and would only make the benchmark slower. */
 const withoutRerun = ['--without', 'rerun'];
-/** Each bug gets its own first seed. With the same one, the bugs of a store would all meet the same lucky or unlucky trials. */
 const maxSeed = 1_000_000;
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
@@ -90,6 +89,7 @@ async function measure(bug: Bug, label: string, root: string, options: Options):
     },
     {
       tool: tools.get(label) as string,
+      // With one seed, all bugs of a store would meet the same lucky or unlucky trials.
       firstSeed: Stream.of(firstSeed).fork(bug.name).integer(0, maxSeed) + 1,
       directory,
       env: bug.env,

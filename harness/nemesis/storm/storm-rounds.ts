@@ -153,7 +153,7 @@ export class StormRounds {
     return true;
   }
 
-  /** It is left with an entry that nobody else has, and has yet to notice. */
+  /** The leader gets an unreplicated entry, and has not yet stepped down. */
   async #cutOffUnawares(leader: NodeName): Promise<void> {
     const { calls, stage, electionMs } = this.#run;
     const grudge = isolate(this.#nodes, leader, this.#random);

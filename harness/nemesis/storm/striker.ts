@@ -33,13 +33,13 @@ export interface StormRun {
 const quietTime = 1 / 2;
 const looksPerQuietTime = 4;
 const maxMomentWait = 1 / 2;
-/** A node is struck at one of this many moments, which are those of about one write. */
+/** Each moment is struck with a chance of one in this many, so the strike falls within about one write. */
 const momentsPerWrite = 8;
 /** Without any, the nodes' logs stay equal, so that each of them can be elected. */
 const writesInFlight = [0, 0, 0, 1, 2, 4, 4];
 /** At each strike, for each sender. */
 const releaseShare = 1 / 3;
-/** A leader that is cut off is left with entries that nobody else has. */
+/** They leave an isolated leader with unreplicated entries. */
 const writesWhileAway = [0, 0, 1, 2, 4];
 
 export class Striker {
